@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lessons"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 )
 
@@ -39,7 +39,7 @@ func TestAStrangersCommandsRunOnlyWithTrust(t *testing.T) {
 
 	require.Regexp(t, `(?s)ddsctl lab init topz.*--trust`, play())
 	for _, line := range lines {
-		require.ErrorContains(t, study.RunGuideLine(t.Context(), ws, u.name, line), "--trust")
+		require.ErrorContains(t, lessons.RunGuideLine(t.Context(), ws, u.name, line), "--trust")
 	}
 	written, err := os.ReadDir(home)
 	require.NoError(t, err)
@@ -50,6 +50,6 @@ func TestAStrangersCommandsRunOnlyWithTrust(t *testing.T) {
 	require.FileExists(t, filepath.Join(home, "redirected"))
 	require.DirExists(t, filepath.Join(home, "made"))
 	require.NoError(t, os.Remove(filepath.Join(home, "redirected")))
-	require.NoError(t, study.RunGuideLine(t.Context(), ws, u.name, lines[0]), "the lab runs with --trust now")
+	require.NoError(t, lessons.RunGuideLine(t.Context(), ws, u.name, lines[0]), "the lab runs with --trust now")
 	require.FileExists(t, filepath.Join(home, "redirected"))
 }

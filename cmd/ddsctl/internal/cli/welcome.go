@@ -7,7 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/course"
 )
 
 // welcomeText must fit into 80 columns and 24 rows.
@@ -37,7 +37,7 @@ func welcome(root *cobra.Command, args []string) error {
 	if len(args) > 0 {
 		return command.UnknownSubcommand(root, args)
 	}
-	next, err := study.Invitation(root.Context())
+	next, err := course.Invitation(root.Context())
 	if err != nil {
 		next = "Your progress cannot be read. This command shows why:"
 	}

@@ -14,7 +14,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lessons"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
@@ -55,7 +55,7 @@ func (d dashCommander) Run(ctx context.Context, lab string, args []string, out i
 func (d dashCommander) Shell(ctx context.Context, lab, line string, out io.Writer) error {
 	ws := workspace.New(d.config.WithLab(lab), plainConsole(out))
 	defer ws.Close()
-	return study.RunGuideLine(ctx, ws, lab, line)
+	return lessons.RunGuideLine(ctx, ws, lab, line)
 }
 
 // IsTool reports whether a word is a program that labs use.

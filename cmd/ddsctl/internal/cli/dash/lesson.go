@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/course"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/collect"
 	"github.com/ddsctl/ddsctl/tui"
@@ -28,11 +28,11 @@ type dashLesson struct {
 func (d dashLesson) Play(ctx context.Context, page tui.LessonPage) (string, error) {
 	ws := workspace.New(d.config, pageConsole(page))
 	defer ws.Close()
-	return study.TeachRunning(ctx, ws, d.terminal, d.config.DefaultLab)
+	return course.TeachRunning(ctx, ws, d.terminal, d.config.DefaultLab)
 }
 
 // LessonScreen returns the dashboard as the screen of `ddsctl learn`.
-func LessonScreen(ws *workspace.Workspace, execute Executor) study.Screen {
+func LessonScreen(ws *workspace.Workspace, execute Executor) course.Screen {
 	return func(ctx context.Context, play func(context.Context, *workspace.Workspace) error) error {
 		options, err := dashLook(ws.Console, dashOptions{theme: "auto"})
 		if err != nil {

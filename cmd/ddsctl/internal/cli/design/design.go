@@ -11,8 +11,8 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/course"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/design"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/runs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
@@ -26,7 +26,7 @@ type options struct {
 }
 
 // NewCommand returns `ddsctl design`, which shows its rounds on the given screen.
-func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
+func NewCommand(ws *workspace.Workspace, screen course.Screen) *cobra.Command {
 	o := options{format: "table"}
 	cmd := &cobra.Command{
 		Use:   "design [BRIEF] [DIR]",
@@ -81,7 +81,7 @@ func complete(_ *cobra.Command, args []string, _ string) (names []cobra.Completi
 	return names, cobra.ShellCompDirectiveNoFileComp
 }
 
-func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, args []string, o options) error {
+func run(ctx context.Context, ws *workspace.Workspace, screen course.Screen, args []string, o options) error {
 	b, err := design.Open(ctx, args[0])
 	if err != nil {
 		return err

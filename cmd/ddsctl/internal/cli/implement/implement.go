@@ -11,8 +11,8 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/course"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/implement"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/runs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
@@ -27,7 +27,7 @@ type options struct {
 }
 
 // NewCommand returns `ddsctl implement`, which shows its stages on the given screen.
-func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
+func NewCommand(ws *workspace.Workspace, screen course.Screen) *cobra.Command {
 	o := options{format: "table"}
 	cmd := &cobra.Command{
 		Use:   "implement [LAB] [DIR]",
@@ -99,7 +99,7 @@ func complete(cmd *cobra.Command, args []string, _ string) (slugs []cobra.Comple
 	return slugs, cobra.ShellCompDirectiveNoFileComp
 }
 
-func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, args []string, o options) error {
+func run(ctx context.Context, ws *workspace.Workspace, screen course.Screen, args []string, o options) error {
 	language, err := implement.LanguageNamed(o.language)
 	if err != nil {
 		return err

@@ -13,15 +13,15 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/course"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/incident"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/incident/cases"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 )
 
 // NewCommand returns `ddsctl incident`, which shows its case on the given screen.
-func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
+func NewCommand(ws *workspace.Workspace, screen course.Screen) *cobra.Command {
 	var o incident.Options
 	var seed uint64
 	var plain bool
@@ -61,7 +61,8 @@ case ends unsolved. ` + "`ddsctl fault heal --all`" + ` ends it at any time.`,
 	flags.Uint64Var(&seed, "seed", 0, "choose the case by this number (default: one that you have not seen)")
 	flags.StringVar((*string)(&o.Level), "level", "", "easy, medium or hard (default: any)")
 	flags.BoolVar(&plain, "plain", false, "print scrolling text, without the live lab")
-	_ = cmd.RegisterFlagCompletionFunc("level", cobra.FixedCompletions([]string{"easy", "medium", "hard"}, cobra.ShellCompDirectiveNoFileComp))
+	_ = cmd.RegisterFlagCompletionFunc("level", cobra.FixedCompletions([]string{"easy", "medium", "hard"},
+		cobra.ShellCompDirectiveNoFileComp))
 	command.TrustFlag(cmd, &o.Trust)
 	command.LabArgument(cmd)
 	answer := newLineCommand(ws, "answer PLACE... KIND", "Name the location and the kind of fault", "",
@@ -75,7 +76,9 @@ case ends unsolved. ` + "`ddsctl fault heal --all`" + ` ends it at any time.`,
 	return cmd
 }
 
-func run(ctx context.Context, ws *workspace.Workspace, screen study.Screen, o incident.Options, plain bool) (err error) {
+func run(
+	ctx context.Context, ws *workspace.Workspace, screen course.Screen, o incident.Options, plain bool,
+) (err error) {
 	var outcome incident.Outcome
 	o.Terminal = ws.Console
 	play := func(ctx context.Context, on *workspace.Workspace) (err error) {
@@ -166,7 +169,8 @@ func newListCommand(ws *workspace.Workspace) *cobra.Command {
 				if state.Passed != nil || state.Revealed != nil || earned > 0 {
 					points = console.Points(earned)
 				}
-				rows = append(rows, []string{c.Lab, fmt.Sprint(c.Seed), string(c.Level), fmt.Sprintf("%s of %d", points, ex.Worth())})
+				rows = append(rows, []string{c.Lab, fmt.Sprint(c.Seed), string(c.Level),
+					fmt.Sprintf("%s of %d", points, ex.Worth())})
 			}
 			return ws.Print(entries, []string{"LAB", "SEED", "LEVEL", "POINTS"}, rows)
 		},

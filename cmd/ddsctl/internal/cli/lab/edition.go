@@ -8,16 +8,16 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/course"
 	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
 )
 
 // edition returns the edition that --chapter refers to: the asked one, which it remembers, or else the remembered one.
 func edition(con *console.Console, asked int) (int, error) {
-	file := study.EditionFile()
+	file := course.EditionFile()
 	switch asked {
 	case 0:
-		return study.Edition(), nil
+		return course.Edition(), nil
 	case 1, 2:
 	default:
 		return 0, exit.Usagef("--edition %d: the book has the editions 1 and 2", asked)

@@ -9,7 +9,7 @@ import (
 	"charm.land/lipgloss/v2"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/course"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -54,7 +54,7 @@ func printByChapter(con *console.Console, entries []labs.Entry) error {
 }
 
 func chapterHeading(e labs.Entry) string {
-	topic := study.ChapterTopic(e.SecondEdition)
+	topic := course.ChapterTopic(e.SecondEdition)
 	if topic == "" {
 		return "Your class"
 	}

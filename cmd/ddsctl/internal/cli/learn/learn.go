@@ -10,14 +10,14 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/course"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 )
 
 // NewCommand returns `ddsctl learn`, which shows its lessons on the given screen.
-func NewCommand(ws *workspace.Workspace, screen study.Screen) *cobra.Command {
+func NewCommand(ws *workspace.Workspace, screen course.Screen) *cobra.Command {
 	var restart, plain, trust, patterns bool
 	cmd := &cobra.Command{
 		Use:   "learn [LAB|DIR]",
@@ -49,7 +49,7 @@ Without an engine, it offers a recording of the lesson, for no points.`,
 			if patterns {
 				return showPatterns(cmd.Context(), ws, args, screen)
 			}
-			err := study.Learn(cmd.Context(), ws, strings.Join(args, ""), restart, trust, screen)
+			err := course.Learn(cmd.Context(), ws, strings.Join(args, ""), restart, trust, screen)
 			if screen == nil {
 				return err
 			}
@@ -65,8 +65,8 @@ Without an engine, it offers a recording of the lesson, for no points.`,
 }
 
 // orRecording offers the recording of a lesson that has found no engine. It returns any other error unchanged.
-func orRecording(ctx context.Context, ws *workspace.Workspace, screen study.Screen, failure error) error {
-	start, ok := errors.AsType[study.StartError](failure)
+func orRecording(ctx context.Context, ws *workspace.Workspace, screen course.Screen, failure error) error {
+	start, ok := errors.AsType[course.StartError](failure)
 	if !ok || !embedded.CanReplace(ws.Console, failure, start.Ref) {
 		return failure
 	}
@@ -79,7 +79,7 @@ func orRecording(ctx context.Context, ws *workspace.Workspace, screen study.Scre
 		return err
 	}
 	if looksBack {
-		return study.EndWatchedPath(ctx, ws, screen)
+		return course.EndWatchedPath(ctx, ws, screen)
 	}
 
 	onward := "`ddsctl learn` looks back on your path."

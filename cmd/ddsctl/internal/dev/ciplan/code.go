@@ -39,7 +39,10 @@ func (c *catalogue) addRepresentatives() {
 		name  string
 		paths []string
 	}{
-		{labKind, "sharded-redis", []string{"labs/compose", "scenarios/live", "scenarios/play", learn + "/study"}},
+		{labKind, "sharded-redis", []string{
+			"labs/compose", "scenarios/live", "scenarios/play",
+			learn + "/study", learn + "/labenv", learn + "/perform", learn + "/lessons", learn + "/labtest",
+		}},
 		{patternKind("python"), "etcd-locks", []string{learn + "/implement", commands + "/implement"}},
 		{briefKind, "search", []string{learn + "/design", commands + "/design"}},
 		{incidentKind, "faas-2fa", []string{learn + "/incident", commands + "/incident"}},
@@ -47,7 +50,7 @@ func (c *catalogue) addRepresentatives() {
 		{pageKind, "explore", []string{"scenarios/explore"}},
 		{pageKind, authorsPage, []string{
 			"scenarios/class", commands + "/class", program + "/internal/class", commands + "/lab/example",
-			"labs/class.go", "labs/handout.go", "labs/mounts.go", learn + "/study/bench.go",
+			"labs/class.go", "labs/handout.go", "labs/mounts.go", learn + "/study/taskcopy.go",
 		}},
 	} {
 		c.addTested(c.find(r.kind, r.name), "the code that runs it", r.paths...)

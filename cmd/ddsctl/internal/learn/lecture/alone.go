@@ -12,9 +12,9 @@ import (
 	"unicode/utf8"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/course"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/slide"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/review"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/section"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -59,7 +59,7 @@ func (l *lecture) rememberWatched(slug string) error {
 	}
 
 	review.KeepWatched(slug, made)
-	return study.MarkWatched(slug)
+	return course.MarkWatched(slug)
 }
 
 // inWords returns the text of the choice that a vote stands for, or its number with the unit.
@@ -82,7 +82,7 @@ func newRecordedLesson(ctx context.Context, slug string, now func() time.Time) (
 	if err != nil {
 		return nil, err
 	}
-	if l.nextLab, err = study.NextToWatch(ctx, slug); err != nil {
+	if l.nextLab, err = course.NextToWatch(ctx, slug); err != nil {
 		return nil, err
 	}
 

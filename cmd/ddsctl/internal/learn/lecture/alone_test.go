@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/course"
 )
 
 // read works through a recorded lesson with Enter, and returns its slides.
@@ -38,7 +38,7 @@ func TestARecordedLessonTeachesThePatternAndLeadsToTheNextLab(t *testing.T) {
 	r.keys(enter)
 	assert.True(t, r.finished && r.movesOn && r.ended)
 
-	require.NoError(t, study.MarkWatched(next))
+	require.NoError(t, course.MarkWatched(next))
 	assert.NotContains(t, []string{"", next, "https-sidecar"}, aloneIn(t, "https-sidecar").nextLab)
 }
 

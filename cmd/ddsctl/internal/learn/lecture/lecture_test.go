@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labtest"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -73,13 +73,13 @@ func TestALectureGoesOnWithoutVotesOrAMeasurement(t *testing.T) {
 	r.keys(enter)
 	r.shows(`What\s+percentage`, "show of hands", "Enter run the lab")
 
-	r.play = func(ctx context.Context, _ *recording.Recorder, _ study.Cue) error { <-ctx.Done(); return ctx.Err() }
+	r.play = func(ctx context.Context, _ *recording.Recorder, _ labtest.Cue) error { <-ctx.Done(); return ctx.Err() }
 	r.keys(enter, enter)
 	r.shows("LIVE", "x stop +p recording")
 	r.keys("x")
 	r.wait(0)
 
-	r.play = func(_ context.Context, recorder *recording.Recorder, _ study.Cue) error {
+	r.play = func(_ context.Context, recorder *recording.Recorder, _ labtest.Cue) error {
 		for _, n := range r.recorded.Notes {
 			if n.Step == "failing-requests" && isCommonAttempt(n) {
 				attempt, sample := *n.Attempt, *n.Attempt.Evidence.Measure
@@ -137,7 +137,7 @@ func TestTheLabIsPreparedDuringTheVoteAndOutOfSight(t *testing.T) {
 	r := roomOn(t, "replicated-service", "while-it-starts")
 	r.started.Store(new(error))
 	steps := make(chan struct{})
-	r.play = func(ctx context.Context, recorder *recording.Recorder, cue study.Cue) error {
+	r.play = func(ctx context.Context, recorder *recording.Recorder, cue labtest.Cue) error {
 		for i, s := range r.recorded.Snapshots[:5] {
 			s.Time = time.Now().Add(time.Duration(i) * time.Second)
 			recorder.Add(s)
@@ -364,7 +364,7 @@ func TestALearnerAlonePredictsOnTheRecording(t *testing.T) {
 
 func TestNoAnswerReachesAPhoneBeforeTheResult(t *testing.T) {
 	r := roomAt(t, "when-it-dies")
-	r.play = func(context.Context, *recording.Recorder, study.Cue) error { return nil }
+	r.play = func(context.Context, *recording.Recorder, labtest.Cue) error { return nil }
 	known, err := r.item().question.Known()
 	require.NoError(t, err)
 	const secrets = `"result"|"right"|no other owner`

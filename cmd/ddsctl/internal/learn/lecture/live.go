@@ -5,9 +5,9 @@ import (
 	"slices"
 	"sync/atomic"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labtest"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/slide"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
@@ -15,7 +15,7 @@ import (
 // demonstrator starts a live lab, and plays steps on it.
 type demonstrator interface {
 	Start(ctx context.Context) error
-	Play(ctx context.Context, s lesson.Step, name string, recorder *recording.Recorder, cue study.Cue) error
+	Play(ctx context.Context, s lesson.Step, name string, recorder *recording.Recorder, cue labtest.Cue) error
 }
 
 // experiment is the live lab's work on an item. It prepares the lab, and then waits until start is closed.
@@ -68,7 +68,7 @@ func (l *lecture) prepare(ctx context.Context, it *item) {
 
 	ctx, cancel := context.WithCancel(ctx)
 	e := &experiment{item: it, start: make(chan struct{}), ended: make(chan error, 1), cancel: cancel}
-	cue := study.Cue{Start: e.start, Begun: func() { e.begun.Store(true) }}
+	cue := labtest.Cue{Start: e.start, Begun: func() { e.begun.Store(true) }}
 	l.working.Go(func() { e.ended <- it.live.Play(ctx, *it.demo, it.scene.Name, &e.recorder, cue) })
 	l.prepared = e
 }

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labtest"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/labs"
@@ -32,8 +32,8 @@ type liveLabs struct {
 
 	busy     sync.Mutex
 	current  *liveLab
-	running  *study.Demonstrator // that of current
-	failures error               // of removing earlier labs
+	running  *labtest.Demonstrator // that of current
+	failures error                 // of removing earlier labs
 }
 
 // liveLab is a demonstrator that first replaces the lab that is running.
@@ -46,7 +46,7 @@ type liveLab struct {
 
 // open reads a lab. It returns the same value for all references to one lab.
 func (ls *liveLabs) open(ctx context.Context, ref string) (*liveLab, error) {
-	d, err := study.NewDemonstrator(ctx, ls.ws.Config, ref, ls.trust, ls.doing)
+	d, err := labtest.NewDemonstrator(ctx, ls.ws.Config, ref, ls.trust, ls.doing)
 	if err != nil {
 		return nil, err
 	}
@@ -119,15 +119,15 @@ func (ls *liveLabs) ask(ctx context.Context, name, question string) error {
 
 // Start implements demonstrator.
 func (l *liveLab) Start(ctx context.Context) error {
-	return l.use(ctx, func(d *study.Demonstrator) error { return d.Start(ctx) })
+	return l.use(ctx, func(d *labtest.Demonstrator) error { return d.Start(ctx) })
 }
 
 // Play implements demonstrator.
-func (l *liveLab) Play(ctx context.Context, s lesson.Step, name string, to *recording.Recorder, cue study.Cue) error {
-	return l.use(ctx, func(d *study.Demonstrator) error { return d.Play(ctx, s, name, to, cue) })
+func (l *liveLab) Play(ctx context.Context, s lesson.Step, name string, to *recording.Recorder, cue labtest.Cue) error {
+	return l.use(ctx, func(d *labtest.Demonstrator) error { return d.Play(ctx, s, name, to, cue) })
 }
 
-func (l *liveLab) use(ctx context.Context, work func(*study.Demonstrator) error) error {
+func (l *liveLab) use(ctx context.Context, work func(*labtest.Demonstrator) error) error {
 	ls := l.among
 	ls.busy.Lock()
 	defer ls.busy.Unlock()
@@ -139,7 +139,7 @@ func (l *liveLab) use(ctx context.Context, work func(*study.Demonstrator) error)
 	}
 
 	ls.release(ctx)
-	d, err := study.NewDemonstrator(ctx, ls.ws.Config, l.ref, ls.trust, ls.doing)
+	d, err := labtest.NewDemonstrator(ctx, ls.ws.Config, l.ref, ls.trust, ls.doing)
 	if err != nil {
 		return err
 	}

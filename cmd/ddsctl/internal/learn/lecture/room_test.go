@@ -17,8 +17,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labtest"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -32,10 +32,10 @@ type room struct {
 	arguments []string
 	clock     time.Time
 	page      http.Handler
-	play      func(context.Context, *recording.Recorder, study.Cue) error
+	play      func(context.Context, *recording.Recorder, labtest.Cue) error
 }
 
-func (r *room) Play(ctx context.Context, _ lesson.Step, name string, to *recording.Recorder, cue study.Cue) error {
+func (r *room) Play(ctx context.Context, _ lesson.Step, name string, to *recording.Recorder, cue labtest.Cue) error {
 	to.Begin(name)
 	return r.play(ctx, to, cue)
 }

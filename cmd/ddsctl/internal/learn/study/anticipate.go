@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync/atomic"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -25,24 +26,25 @@ type anticipation struct {
 }
 
 // Anticipate implements lesson.Anticipator. It reports no errors: the attempt does the same again, and reports them.
-func (t *tutor) Anticipate(ctx context.Context, ex format.Exercise) (stop func()) {
-	l, err := t.exercises(ctx)
-	if err != nil || !l.isOurs() || !needsLab(ex) && ex.Variant == "" {
+func (g *Grader) Anticipate(ctx context.Context, ex format.Exercise) (stop func()) {
+	l, err := g.Exercises(ctx)
+	if err != nil || !l.IsOurs() || !NeedsLab(ex) && ex.Variant == "" {
 		return func() {}
 	}
 	if note := l.noteFor(ex); note != "" {
-		t.env.Say("%s", note)
+		g.env.Say("%s", note)
 	}
-	quiet := environment{t.env.Muted(), t.env.runner} // messages and progress would overwrite the prompt
+	quiet := g.env.Quiet() // messages and progress would overwrite the prompt
 	measuring, cancel := context.WithCancel(ctx)
-	a := &anticipation{cancel: cancel, restored: make(chan struct{}), answered: make(chan struct{}), done: make(chan struct{})}
+	a := &anticipation{cancel: cancel, restored: make(chan struct{}), answered: make(chan struct{}),
+		done: make(chan struct{})}
 	a.lab = l
 	a.latest.Store("restoring the lab")
-	t.early = a
+	g.anticipation = a
 	go func() {
 		defer close(a.done)
 		// Only the end of the lesson interrupts this, because the learner's next command needs a whole lab.
-		ready := establish(ctx, quiet, l, ex) == nil && needsLab(ex) && l.requireSetting(ex) == nil
+		ready := establish(ctx, quiet, l, ex) == nil && NeedsLab(ex) && l.requireSetting(ex) == nil
 		if ready {
 			a.identity = l.identity(ex)
 		}
@@ -54,20 +56,21 @@ func (t *tutor) Anticipate(ctx context.Context, ex format.Exercise) (stop func()
 	return func() {
 		cancel()
 		<-a.done
-		t.early = nil
+		g.anticipation = nil
 	}
 }
 
-func (a *anticipation) measure(ctx context.Context, env environment, l *Lab, ex format.Exercise) {
+func (a *anticipation) measure(ctx context.Context, env labenv.Env, l *Lab, ex format.Exercise) {
 	if _, ok := l.storedMeasurement(ex); ok {
 		return
 	}
-	opened, err := env.connect(ctx, *l.running)
+	opened, err := env.Connect(ctx, *l.Running)
 	if err != nil {
 		return
 	}
 	defer func() { _ = opened.Close() }()
-	options := exercise.Options{Workloads: l.Workloads(), Personal: ex.Drawn != nil, Progress: func(text string) { a.tell(ex, text) }}
+	options := exercise.Options{Workloads: l.Workloads(), Personal: ex.Drawn != nil,
+		Progress: func(text string) { a.tell(ex, text) }}
 	var sample *exercise.Sample
 	if load.Slept(func() { sample = exercise.Anticipate(ctx, opened, *ex.Predict.Number, a.answered, options) }) {
 		return // the attempt measures from the start
@@ -89,26 +92,26 @@ func (a *anticipation) tell(ex format.Exercise, text string) {
 	}
 }
 
-// anticipated lets the work on a question continue after the answer. It returns the measurement, or nil if the attempt
-// must get one itself.
-func (t *tutor) anticipated(ctx context.Context, ex format.Exercise, answer string) *exercise.Sample {
-	a := t.early
-	t.early = nil
+// awaitAnticipation lets the work on a question continue after the answer. It returns the measurement, or nil if the
+// attempt must get one itself.
+func (g *Grader) awaitAnticipation(ctx context.Context, ex format.Exercise, answer string) *exercise.Sample {
+	a := g.anticipation
+	g.anticipation = nil
 	if a == nil {
 		return nil
 	}
-	show := t.env.Progress()
+	show := g.env.Progress()
 	defer show.Close()
 	defer show.Drop(ex.ID)
 	a.show.Store(show)
 	a.tell(ex, a.latest.Load().(string))
 	<-a.restored
-	if l, err := t.exercises(ctx); err != nil || a.identity == "" || l.running == nil || l.identity(ex) != a.identity {
+	if l, err := g.Exercises(ctx); err != nil || a.identity == "" || l.Running == nil || l.identity(ex) != a.identity {
 		a.cancel() // the lab was changed in another terminal
 	} else {
 		// The present does not show what an earlier measurement found after its steps.
 		if _, earlier := l.storedMeasurement(ex); !earlier || len(ex.Predict.Number.Measure.Steps) == 0 {
-			defer chart(t.env.Console)()
+			defer labenv.Chart(g.env.Console)()
 		}
 		close(a.answered)
 	}

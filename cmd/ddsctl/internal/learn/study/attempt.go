@@ -7,6 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/owncopy"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/workbench"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
@@ -27,12 +28,12 @@ type Grade struct {
 func Attempt(
 	ctx context.Context, ws *workspace.Workspace, l *Lab, ex format.Exercise, answer string,
 ) (Grade, error) {
-	return attempt(ctx, environmentOf(ws), l, ex, answer, nil)
+	return attempt(ctx, labenv.Of(ws), l, ex, answer, nil)
 }
 
 // attempt is like Attempt. If measured is not nil, it is the measurement for this answer.
 func attempt(
-	ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample,
+	ctx context.Context, env labenv.Env, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample,
 ) (Grade, error) {
 	if l.Format.Design != nil {
 		return Grade{}, hint.Wrap(fmt.Errorf("%s is a round of a brief, which needs a design", ex.ID),
@@ -46,12 +47,12 @@ func attempt(
 	if err := cmp.Or(l.requireUnlocked(ex), l.requireSeen(ex)); err != nil {
 		return Grade{}, err
 	}
-	if failure := l.unapplied(ctx, env, ex); failure != nil {
+	if failure := l.Unapplied(ctx, env, ex); failure != nil {
 		return Grade{Result: *failure}, nil
 	}
 	if open := l.openPrediction(ex); open != "" && open != answer {
 		outcome := "is measured again"
-		if !needsLab(ex) {
+		if !NeedsLab(ex) {
 			outcome = "counts"
 		}
 		env.Say("your prediction %s has no verdict yet, so it %s instead of %s", open, outcome, answer)
@@ -67,7 +68,7 @@ func attempt(
 	if ex.Edit != nil {
 		owncopy.Remember(l.Lab)
 	}
-	if failure := l.outOfScope(ex, exercise.Grade(ex, evidence), changes); failure != nil {
+	if failure := l.OutOfScope(ex, exercise.Grade(ex, evidence), changes); failure != nil {
 		return Grade{Result: *failure}, nil
 	}
 	evidence.Source = source
@@ -90,9 +91,9 @@ func (l *Lab) sourceOf(ex format.Exercise) []exercise.SourceFile {
 // collect returns the evidence for an attempt. For a number, it reuses an earlier measurement of the same lab if it
 // can.
 func collect(
-	ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample,
+	ctx context.Context, env labenv.Env, l *Lab, ex format.Exercise, answer string, measured *exercise.Sample,
 ) (exercise.Evidence, error) {
-	if !needsLab(ex) || measured != nil {
+	if !NeedsLab(ex) || measured != nil {
 		evidence, err := exercise.Collect(ctx, nil, ex, answer, exercise.Options{Slug: l.Slug, Measured: measured})
 		if err != nil || exercise.Grade(ex, evidence).Strain == "" {
 			return evidence, err
@@ -101,7 +102,7 @@ func collect(
 	if l.notRunning != nil {
 		return exercise.Evidence{}, fmt.Errorf("%s needs the running lab: %w", ex.ID, l.notRunning)
 	}
-	if l.running == nil {
+	if l.Running == nil {
 		return exercise.Evidence{}, hint.Wrap(fmt.Errorf("%s needs the running lab, and %s is not running", ex.ID,
 			l.Slug), "start it with `ddsctl lab up %s`", l.Slug)
 	}
@@ -119,16 +120,16 @@ func collect(
 	if evidence, ok := l.reuse(ctx, ex, answer); ok { // the lab is the same again
 		return evidence, nil
 	}
-	return collectLive(ctx, env, l, ex, answer)
+	return CollectLive(ctx, env, l, ex, answer)
 }
 
-// collectLive collects evidence from the running lab as it is.
-func collectLive(
-	ctx context.Context, env environment, l *Lab, ex format.Exercise, answer string,
+// CollectLive collects evidence from the running lab as it is.
+func CollectLive(
+	ctx context.Context, env labenv.Env, l *Lab, ex format.Exercise, answer string,
 ) (exercise.Evidence, error) {
 	var evidence exercise.Evidence
-	err := env.using(ctx, *l.running, ex.ID, func(lab liveLab, doing func(string)) (err error) {
-		defer chart(env.Console)()
+	err := env.Using(ctx, *l.Running, ex.ID, func(lab labenv.LiveLab, doing func(string)) (err error) {
+		defer labenv.Chart(env.Console)()
 		options := exercise.Options{Slug: l.Slug, Folder: l.Folder(), Workloads: l.Workloads(), Progress: doing}
 		evidence, err = exercise.Collect(ctx, lab, ex, answer, options)
 		return err
@@ -144,8 +145,8 @@ func (l *Lab) record(ex format.Exercise, evidence exercise.Evidence) (exercise.R
 	return result, err
 }
 
-// needsLab reports whether an exercise measures the running lab.
-func needsLab(ex format.Exercise) bool {
+// NeedsLab reports whether an exercise measures the running lab.
+func NeedsLab(ex format.Exercise) bool {
 	if ex.Predict != nil {
 		return ex.Predict.Number != nil
 	}

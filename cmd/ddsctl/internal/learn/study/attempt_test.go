@@ -11,6 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv/fakelab"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/note"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
@@ -32,8 +34,9 @@ func runningLab(t *testing.T) (*Lab, format.Exercise) {
 	ex := format.Exercise{ID: "calls", Title: "Calls", Points: 4, Predict: &format.Predict{Number: &format.Number{
 		Measure: format.Measure{Command: &format.Command{}}, Tolerance: format.Tolerance{Absolute: 10}}}}
 	state := engine.State{Containers: []engine.Container{{Service: "web", ConfigHash: "a"}}}
-	return &Lab{Lab: &labs.Lab{Slug: "shop", Source: labs.SourceCatalogue, Format: &format.Lab{Exercises: []format.Exercise{ex}}},
-		running: &workspace.Lab{Name: "shop", State: state}}, ex
+	return &Lab{Lab: &labs.Lab{Slug: "shop", Source: labs.SourceCatalogue,
+		Format: &format.Lab{Exercises: []format.Exercise{ex}}},
+		Running: &workspace.Lab{Name: "shop", State: state}}, ex
 }
 
 func printed(output string, d load.Disturbance) *exercise.Sample {
@@ -80,7 +83,7 @@ func TestAPredictionStaysUntilItHasAVerdict(t *testing.T) {
 
 	l.keepPrediction(ex, evidence.Answer, exercise.Grade(ex, evidence))
 	var said strings.Builder
-	env := environment{Console: console.New(nil, &said, &said)}
+	env := labenv.Env{Console: console.New(nil, &said, &said)}
 	answer := func(text string) Grade {
 		result, err := attempt(t.Context(), env, l, ex, text, printed("200", idle))
 		require.NoError(t, err)
@@ -94,7 +97,8 @@ func TestAPredictionStaysUntilItHasAVerdict(t *testing.T) {
 func TestATaskThatFailsOnABusyMachineShowsItsChecks(t *testing.T) {
 	l, _ := runningLab(t)
 	ex := format.Exercise{ID: "task", Title: "Task", Points: 2, Do: &format.Do{Checks: []format.Check{
-		{Text: "first", Command: &format.Command{Match: "yes"}}, {Text: "second", Command: &format.Command{Match: "yes"}}}}}
+		{Text: "first", Command: &format.Command{Match: "yes"}},
+		{Text: "second", Command: &format.Command{Match: "yes"}}}}}
 	samples := func(first, second *exercise.Sample) exercise.Evidence {
 		return exercise.Evidence{Checks: []exercise.Sample{*first, *second}}
 	}
@@ -116,7 +120,7 @@ func TestASecondAnswerNeedsNoMeasurement(t *testing.T) {
 
 	for answer, want := range map[string]string{"500": "too high", "216": ""} {
 		// Without a runner, nothing can be measured.
-		evidence, err := collect(t.Context(), environment{}, l, ex, answer, nil)
+		evidence, err := collect(t.Context(), labenv.Env{}, l, ex, answer, nil)
 		require.NoError(t, err)
 		require.Equal(t, want, exercise.Grade(ex, evidence).Checks[0].Why)
 		require.Equal(t, exercise.EvidenceVersion, evidence.Version)
@@ -128,14 +132,18 @@ func TestASecondAnswerNeedsNoMeasurement(t *testing.T) {
 
 func TestAMeasurementIsNotReusedIfItMayBeWrong(t *testing.T) {
 	for name, change := range map[string]func(*Lab, *format.Exercise, *string){
-		"same answer":   func(_ *Lab, _ *format.Exercise, answer *string) { *answer = "27.0" },
-		"other node":    func(l *Lab, _ *format.Exercise, _ *string) { l.running.State.Containers[0].ConfigHash = "b" },
-		"started again": func(l *Lab, _ *format.Exercise, _ *string) { l.running.State.Containers[0].Created = time.Now() },
+		"same answer": func(_ *Lab, _ *format.Exercise, answer *string) { *answer = "27.0" },
+		"other node":  func(l *Lab, _ *format.Exercise, _ *string) { l.Running.State.Containers[0].ConfigHash = "b" },
+		"started again": func(l *Lab, _ *format.Exercise,
+			_ *string) {
+			l.Running.State.Containers[0].Created = time.Now()
+		},
 		"other steps": func(_ *Lab, ex *format.Exercise, _ *string) {
 			ex.Predict.Number.Measure.Steps = []format.Step{{Heal: true}}
 		},
 		"spoiled": func(l *Lab, ex *format.Exercise, _ *string) {
-			verdict(t, l, *ex, exercise.Evidence{Answer: "27", Measure: &exercise.Sample{To: time.Now(), Blunt: "kill web"}})
+			verdict(t, l, *ex, exercise.Evidence{Answer: "27",
+				Measure: &exercise.Sample{To: time.Now(), Blunt: "kill web"}})
 		},
 		"busy": func(l *Lab, ex *format.Exercise, _ *string) {
 			verdict(t, l, *ex, exercise.Evidence{Answer: "27", Measure: printed("200", busy)})
@@ -152,24 +160,24 @@ func TestAMeasurementIsNotReusedIfItMayBeWrong(t *testing.T) {
 
 func TestAQuestionThatThisMachineCannotMeasureStaysOpenAndLocksNothing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		ex, next := countQuestion(), pingTask()
+		ex, next := fakelab.CountQuestion(), fakelab.PingTask()
 		require.NoError(t, ex.Predict.Control.UnmarshalText([]byte("216")))
 		next.Needs = []string{ex.ID}
-		f := newFakeLabs(t, ex, next)
-		f.prints = func() string { return "90" }
-		tutor := f.tutor()
+		f := fakelab.New(t, ex, next)
+		f.Prints = func() string { return "90" }
+		tutor := graderOf(f)
 		grade, err := tutor.Grade(t.Context(), ex, "90")
 		require.NoError(t, err)
 		require.False(t, grade.Passed())
-		require.Regexp(t, `(?s)this machine has measured something else.*costs no points.*n goes on`, f.shown.String())
-		require.NotRegexp(t, "✗|216", f.shown.String())
+		require.Regexp(t, `(?s)this machine has measured something else.*costs no points.*n goes on`, f.Shown.String())
+		require.NotRegexp(t, "✗|216", f.Shown.String())
 		require.True(t, tutor.Undecided(ex))
-		require.Empty(t, f.progress(t, ex).Attempts)
-		l, err := tutor.exercises(t.Context())
+		require.Empty(t, f.ProgressIn(t, ex).Attempts)
+		l, err := tutor.Exercises(t.Context())
 		require.NoError(t, err)
 		require.NoError(t, l.requireUnlocked(next))
 
-		f.prints = func() string { return "216" }
+		f.Prints = func() string { return "216" }
 		grade, err = tutor.Grade(t.Context(), ex, "216")
 		require.NoError(t, err)
 		require.False(t, grade.Passed() || tutor.Undecided(ex), "the prediction was 90")

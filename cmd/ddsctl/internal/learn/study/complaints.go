@@ -9,7 +9,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/slip"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/tail"
 	"github.com/ddsctl/ddsctl/internal/base/text/crashlog"
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -81,9 +83,9 @@ var (
 
 // logReader reads the logs of a lab. It connects when it is first used, and has to be closed.
 type logReader struct {
-	env     environment
+	env     labenv.Env
 	project string
-	lab     liveLab
+	lab     labenv.LiveLab
 	ignored []engine.Container // they run an earlier version of the files
 }
 
@@ -94,8 +96,8 @@ func (r *logReader) close() {
 }
 
 // complaints reads the logs once.
-func (t *tutor) complaints(ctx context.Context, files []slip.File, since time.Time) []complaint {
-	logs := &logReader{env: t.env, project: t.project}
+func (g *Grader) complaints(ctx context.Context, files []slip.File, since time.Time) []complaint {
+	logs := &logReader{env: g.env, project: g.project}
 	defer logs.close()
 	return logs.complaints(ctx, files, since)
 }
@@ -103,12 +105,12 @@ func (t *tutor) complaints(ctx context.Context, files []slip.File, since time.Ti
 // complaints returns what the services with some files have complained about since a time. A log that cannot be read
 // has none.
 func (r *logReader) complaints(ctx context.Context, files []slip.File, since time.Time) (all []complaint) {
-	running, err := r.env.find(ctx, r.project) // a check can replace nodes
+	running, err := r.env.Find(ctx, r.project) // a check can replace nodes
 	if err != nil {
 		return nil
 	}
 	if r.lab == nil {
-		lab, err := r.env.connect(ctx, running)
+		lab, err := r.env.Connect(ctx, running)
 		if err != nil {
 			return nil
 		}
@@ -126,7 +128,7 @@ func (r *logReader) complaints(ctx context.Context, files []slip.File, since tim
 		}
 		read[node.Service] = true
 
-		var log tail
+		var log tail.Buffer
 		_ = r.lab.Logs(ctx, names[node.ID], engine.LogSpec{Tail: readLogLines, Since: since}, &log, &log)
 		for _, c := range complaintsOf(node, log.String(), files) {
 			if !slices.ContainsFunc(all, c.isRepeatedBy) {
@@ -142,30 +144,30 @@ func (c complaint) isRepeatedBy(other complaint) bool {
 }
 
 // containers returns those of the lab, or none if it is not running.
-func (t *tutor) containers(ctx context.Context) []engine.Container {
-	running, _ := t.env.find(ctx, t.project)
+func (g *Grader) containers(ctx context.Context) []engine.Container {
+	running, _ := g.env.Find(ctx, g.project)
 	return running.State.Containers
 }
 
 // noteUsual keeps the state of the nodes before the learner's first change. A file that no node reads, such as the
 // Compose file, can change any of them.
-func (t *tutor) noteUsual(ctx context.Context, b *bench, ex format.Exercise) {
+func (g *Grader) noteUsual(ctx context.Context, b *taskCopy, ex format.Exercise) {
 	files := b.editedFiles(ex)
 	isUnread := func(name string) bool {
 		return !slices.ContainsFunc(files, func(f slip.File) bool { return f.Own == filepath.Join(b.files.Dir, name) })
 	}
 	if slices.ContainsFunc(ex.Edit.Files, isUnread) {
-		b.earlier = t.containers(ctx)
+		b.earlier = g.containers(ctx)
 	}
-	b.usual = t.complaints(ctx, withServicesOf(b.earlier, files), time.Time{})
+	b.usual = g.complaints(ctx, withServicesOf(b.earlier, files), time.Time{})
 }
 
 // reconfigured returns the nodes whose settings the learner has changed, or that are new.
-func (t *tutor) reconfigured(ctx context.Context, b *bench) []engine.Container {
+func (g *Grader) reconfigured(ctx context.Context, b *taskCopy) []engine.Container {
 	if b.earlier == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(t.containers(ctx)), func(node engine.Container) bool {
+	return slices.DeleteFunc(slices.Clone(g.containers(ctx)), func(node engine.Container) bool {
 		return slices.ContainsFunc(b.earlier, func(old engine.Container) bool {
 			return old.Service == node.Service && old.ConfigHash == node.ConfigHash
 		})
@@ -184,10 +186,10 @@ func withServicesOf(nodes []engine.Container, files []slip.File) []slip.File {
 
 // tellComplaints prints what the changed nodes complain about, unless they did so before the learner's change.
 // If a check has named a line of the program, it leaves out exceptions: the log has the same mistake.
-func (t *tutor) tellComplaints(ctx context.Context, b *bench, ex format.Exercise, evidence exercise.Evidence) {
+func (g *Grader) tellComplaints(ctx context.Context, b *taskCopy, ex format.Exercise, evidence exercise.Evidence) {
 	named := slices.ContainsFunc(evidence.Checks, namesLine)
-	changed := withServicesOf(t.reconfigured(ctx, b), b.editedFiles(ex))
-	fresh := slices.DeleteFunc(t.complaints(ctx, changed, b.changed), func(c complaint) bool {
+	changed := withServicesOf(g.reconfigured(ctx, b), b.editedFiles(ex))
+	fresh := slices.DeleteFunc(g.complaints(ctx, changed, b.changed), func(c complaint) bool {
 		if c.place != "" {
 			return named && !c.crashed
 		}
@@ -197,9 +199,9 @@ func (t *tutor) tellComplaints(ctx context.Context, b *bench, ex format.Exercise
 
 	for _, c := range fresh[:min(len(fresh), maxComplaints)] {
 		if c.place == "" {
-			t.env.Tell("%s", c)
+			g.env.Tell("%s", c)
 		} else {
-			t.tellException(b, c)
+			g.tellException(b, c)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/scope"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs"
@@ -17,13 +18,13 @@ import (
 // shownChanges limits the changes in a message. One anchor can change many services.
 const shownChanges = 3
 
-// unapplied returns the failure of a task whose files are not those that the lab runs, or nil. Some of its checks would
+// Unapplied returns the failure of a task whose files are not those that the lab runs, or nil. Some of its checks would
 // judge one system, and some another.
-func (l *Lab) unapplied(ctx context.Context, env environment, ex format.Exercise) *exercise.Result {
-	if ex.Edit == nil || l.applied || !l.isOurs() || l.Folder() == nil || l.requireSetting(ex) != nil {
+func (l *Lab) Unapplied(ctx context.Context, env labenv.Env, ex format.Exercise) *exercise.Result {
+	if ex.Edit == nil || l.applied || !l.IsOurs() || l.Folder() == nil || l.requireSetting(ex) != nil {
 		return nil
 	}
-	services := env.outdated(ctx, *l.running)
+	services := env.OutdatedServices(ctx, *l.Running)
 	if len(services) == 0 {
 		return nil
 	}
@@ -42,24 +43,24 @@ func (l *Lab) changesBeyondTasks(ctx context.Context, ex format.Exercise) []scop
 		return nil
 	}
 	changed, err := l.ChangedFiles()
-	original, known := originalOf(ctx, l.Lab)
+	original, known := OriginalOf(ctx, l.Lab)
 	if err != nil || !known || slices.Contains(changed, labs.FormatFile) {
 		return nil
 	}
 	return scope.Beyond(original, l.Lab, changed, ex)
 }
 
-// scopeNote tells the learner beforehand that a task allows only some settings. Their names would give it away.
-func scopeNote(ex format.Exercise) string {
+// ScopeNote tells the learner beforehand that a task allows only some settings. Their names would give it away.
+func ScopeNote(ex format.Exercise) string {
 	if ex.Edit == nil || len(ex.Edit.Settings) == 0 {
 		return ""
 	}
 	return "\n\nChange only the settings of this task: the check refuses other changes."
 }
 
-// outOfScope returns the failure of a task that has earned points with changes that no task is about, or nil. If the
+// OutOfScope returns the failure of a task that has earned points with changes that no task is about, or nil. If the
 // checks have failed anyway, their own messages are more helpful.
-func (l *Lab) outOfScope(ex format.Exercise, graded exercise.Result, changes []scope.Change) *exercise.Result {
+func (l *Lab) OutOfScope(ex format.Exercise, graded exercise.Result, changes []scope.Change) *exercise.Result {
 	if graded.Points == 0 || len(changes) == 0 {
 		return nil
 	}

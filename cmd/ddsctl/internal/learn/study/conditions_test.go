@@ -2,13 +2,13 @@ package study
 
 import (
 	"io"
-	"strings"
 	"testing"
 	"testing/synctest"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv/fakelab"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -33,40 +33,27 @@ func TestATaskIsOnlyCheckedInTheSystemThatItIsAbout(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				f, dir := newFakeLabs(t), t.TempDir()
+				f, dir := fakelab.New(t), t.TempDir()
 				_, err := labs.InitForLearner(t.Context(), "sharded-redis", dir)
 				require.NoError(t, err)
 				for _, edit := range c.edits {
-					require.NoError(t, backup{}.replace(dir, edit))
+					fakelab.Replace(t, dir, edit)
 				}
-				f.files, err = labs.Open(t.Context(), dir, labs.Options{})
+				f.Files, err = labs.Open(t.Context(), dir, labs.Options{})
 				require.NoError(t, err)
-				f.stale, f.prints = c.outdated, func() string { return c.prints }
-				ex := pingTask()
+				f.Stale, f.Prints = c.outdated, func() string { return c.prints }
+				ex := fakelab.PingTask()
 				ex.Do, ex.Edit = nil, &format.Edit{Files: []string{eject.File}, Checks: ex.Do.Checks}
-				l, err := openLab(t.Context(), f.env(), "sharded-redis")
+				l, err := OpenLab(t.Context(), f.Env(), "sharded-redis")
 				require.NoError(t, err)
 
-				result, err := attempt(t.Context(), f.env(), l, ex, "", nil)
+				result, err := attempt(t.Context(), f.Env(), l, ex, "", nil)
 				require.NoError(t, err)
-				state, err := tellResult(console.New(nil, &f.shown, io.Discard), l, ex, result, listChecks)
+				state, err := tellResult(console.New(nil, &f.Shown, io.Discard), l, ex, result, listChecks)
 				require.NoError(t, err)
-				require.Equal(t, c.refusal == "", state.Passed != nil, f.shown.String())
-				require.Contains(t, f.shown.String(), c.refusal)
+				require.Equal(t, c.refusal == "", state.Passed != nil, f.Shown.String())
+				require.Contains(t, f.Shown.String(), c.refusal)
 			})
 		})
 	}
-}
-
-func TestATaskSaysBeforehandThatItRefusesOtherChanges(t *testing.T) {
-	lab, err := labs.Open(t.Context(), "sharded-redis", labs.Options{})
-	require.NoError(t, err)
-	var warned []string
-	for _, s := range stepsOf(lab) {
-		if strings.Contains(s.Text, "refuses other changes") {
-			warned = append(warned, s.Exercise.ID)
-			require.Contains(t, Text((&Lab{Lab: lab}).Showing(*s.Exercise)), "refuses other changes")
-		}
-	}
-	require.Equal(t, []string{"eject"}, warned)
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/owncopy"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -20,8 +21,8 @@ func (l *Lab) backToCopy() string {
 		"edit it, and start it with `ddsctl lab apply %s`", quote.Path(dir))
 }
 
-// aboutCopy reports whether an exercise is a task with files, or needs the solution of one.
-func (l *Lab) aboutCopy(ex format.Exercise) bool {
+// AboutCopy reports whether an exercise is a task with files, or needs the solution of one.
+func (l *Lab) AboutCopy(ex format.Exercise) bool {
 	return ex.Edit != nil || slices.ContainsFunc(l.Format.Exercises, func(other format.Exercise) bool {
 		return other.Edit != nil && slices.Contains(ex.Needs, other.ID)
 	})
@@ -30,7 +31,7 @@ func (l *Lab) aboutCopy(ex format.Exercise) bool {
 // keepsCopy reports whether an exercise of a lesson starts with the learner's copy instead of the original lab. A task
 // with files does not start a copy, which may be half edited.
 func (l *Lab) keepsCopy(ex format.Exercise) bool {
-	return l.aboutCopy(ex) && (l.Folder() != nil || ex.Edit == nil && owncopy.Find(l.Lab) != "")
+	return l.AboutCopy(ex) && (l.Folder() != nil || ex.Edit == nil && owncopy.Find(l.Lab) != "")
 }
 
 // noteFor returns a line about what establish changes, or "" if the learner need not know.
@@ -38,33 +39,33 @@ func (l *Lab) noteFor(ex format.Exercise) string {
 	switch {
 	case !l.keepsCopy(ex):
 		changed, _ := l.ChangedFiles() // establish reports the error
-		return l.restoreNote(subject(ex), ex.Variant, len(changed) > 0)
+		return l.RestoreNote(subject(ex), ex.Variant, len(changed) > 0)
 	case l.Folder() == nil:
 		return fmt.Sprintf("%s uses your copy in %s, which starts now.", subject(ex), owncopy.Find(l.Lab))
 	}
-	return l.restoreNote(subject(ex), ex.Variant, false)
+	return l.RestoreNote(subject(ex), ex.Variant, false)
 }
 
 // establish heals the lab, and starts the files and the variant that an exercise of a lesson is about.
-func establish(ctx context.Context, env environment, l *Lab, ex format.Exercise) error {
+func establish(ctx context.Context, env labenv.Env, l *Lab, ex format.Exercise) error {
 	if !l.keepsCopy(ex) {
-		return restoreLab(ctx, env, l, subject(ex), ex.Variant)
+		return RestoreLab(ctx, env, l, subject(ex), ex.Variant)
 	}
-	if err := env.heal(ctx, *l.running); err != nil {
+	if err := env.HealLab(ctx, *l.Running); err != nil {
 		return err
 	}
 	return runCopy(ctx, env, l, ex)
 }
 
 // runCopy starts the learner's copy with the variant of an exercise, unless it is running like that.
-func runCopy(ctx context.Context, env environment, l *Lab, ex format.Exercise) error {
-	note, again := l.noteFor(ex), l.running.Again()
+func runCopy(ctx context.Context, env labenv.Env, l *Lab, ex format.Exercise) error {
+	note, again := l.noteFor(ex), l.Running.Again()
 	if note == "" {
 		return nil
 	}
 	env.Say("%s", note)
 	if l.Folder() == nil {
-		again = l.running.AgainFrom(owncopy.Find(l.Lab))
+		again = l.Running.AgainFrom(owncopy.Find(l.Lab))
 	}
 	again.Source.Variant = ex.Variant
 	return l.restart(ctx, env, again, subject(ex))

@@ -18,11 +18,11 @@ import (
 // pointless, or nil if ctx ends first: they would only wait for their timeouts, and then report its consequences. Any
 // other exception may be due to one odd request, so the checks go on. Checks that run the program themselves report an
 // exception within seconds, and with the program's prints, so only a crash ends them.
-func (t *tutor) awaitSlip(ctx context.Context, b *bench, ex format.Exercise) (mistake *complaint) {
+func (g *Grader) awaitSlip(ctx context.Context, b *taskCopy, ex format.Exercise) (mistake *complaint) {
 	runsProgram := func(c format.Check) bool { return check.RunsProgram(c.Command) }
 	leftToChecks := slices.ContainsFunc(ex.Checks(), runsProgram)
 
-	t.watchExceptions(ctx, b, ex, nil, func(c complaint) bool {
+	g.watchExceptions(ctx, b, ex, nil, func(c complaint) bool {
 		switch {
 		case c.crashed:
 			mistake = &c
@@ -30,7 +30,7 @@ func (t *tutor) awaitSlip(ctx context.Context, b *bench, ex format.Exercise) (mi
 		case misspelt.MatchString(c.Text):
 			mistake = &c
 		default:
-			t.tellException(b, c)
+			g.tellException(b, c)
 		}
 		return mistake == nil
 	})
@@ -39,8 +39,8 @@ func (t *tutor) awaitSlip(ctx context.Context, b *bench, ex format.Exercise) (mi
 
 // tellExceptionsOfNew prints the exceptions of the nodes that replace the present ones, until stop is called. An update
 // waits a long time for a node that never becomes ready.
-func (t *tutor) tellExceptionsOfNew(
-	ctx context.Context, b *bench, ex format.Exercise, present []engine.Container,
+func (g *Grader) tellExceptionsOfNew(
+	ctx context.Context, b *taskCopy, ex format.Exercise, present []engine.Container,
 ) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	var watching sync.WaitGroup
@@ -48,8 +48,8 @@ func (t *tutor) tellExceptionsOfNew(
 		if stoppable.Sleep(ctx, logInterval) != nil { // most updates end by then, and report an exit themselves
 			return
 		}
-		t.watchExceptions(ctx, b, ex, present, func(c complaint) bool {
-			t.tellException(b, c)
+		g.watchExceptions(ctx, b, ex, present, func(c complaint) bool {
+			g.tellException(b, c)
 			return true
 		})
 	})
@@ -61,11 +61,11 @@ func (t *tutor) tellExceptionsOfNew(
 }
 
 // watchExceptions passes the exceptions in the learner's files to found, until it returns false or ctx ends.
-func (t *tutor) watchExceptions(
-	ctx context.Context, b *bench, ex format.Exercise, ignored []engine.Container, found func(complaint) bool,
+func (g *Grader) watchExceptions(
+	ctx context.Context, b *taskCopy, ex format.Exercise, ignored []engine.Container, found func(complaint) bool,
 ) {
 	files := slices.DeleteFunc(b.editedFiles(ex), func(f slip.File) bool { return !f.IsPython() })
-	logs := &logReader{env: t.env, project: t.project, ignored: ignored}
+	logs := &logReader{env: g.env, project: g.project, ignored: ignored}
 	defer logs.close()
 
 	for len(files) > 0 && stoppable.Sleep(ctx, logInterval) == nil {
@@ -78,25 +78,25 @@ func (t *tutor) watchExceptions(
 }
 
 // tellException prints an exception, unless one at the same line was printed for this version of the files.
-func (t *tutor) tellException(b *bench, c complaint) {
+func (g *Grader) tellException(b *taskCopy, c complaint) {
 	b.telling.Lock()
 	defer b.telling.Unlock()
 
 	if !slices.Contains(b.told, c.place) {
 		b.told = append(b.told, c.place)
-		t.env.Tell("%s", c)
+		g.env.Tell("%s", c)
 	}
 }
 
 // crashBehind returns the exception in the learner's files that has made an update fail, or nil. The error itself has
 // only the innermost frame of a long traceback.
-func (t *tutor) crashBehind(ctx context.Context, err error, b *bench, files []slip.File) error {
+func (g *Grader) crashBehind(ctx context.Context, err error, b *taskCopy, files []slip.File) error {
 	exited, ok := errors.AsType[*ready.ExitError](err)
 	if !ok {
 		return nil
 	}
 
-	for _, c := range t.complaints(ctx, files, b.changed) {
+	for _, c := range g.complaints(ctx, files, b.changed) {
 		if c.crashed && c.service == exited.Service {
 			return errors.New(c.String())
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv/fakelab"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/slip"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -46,15 +47,15 @@ func TestAnExceptionShowsItsLineWithinSeconds(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				f, tutor, ex, own := atTask(t, "faas-2fa", "once", "functions")
 				ex.Edit.Checks[0].Within = workload.Duration(time.Minute)
-				f.crashes, f.startup, f.startErr = c.crashes, c.startup, c.startErr
-				f.logs[1] = belowOwnLine("send_code.py", "random.randrange(0)", exception)
+				f.Crashes, f.Startup, f.StartErr = c.crashes, c.startup, c.startErr
+				f.Log[1] = belowOwnLine("send_code.py", "random.randrange(0)", exception)
 				passed := make(chan bool, 1)
 
 				go func() { passed <- tries(t, tutor, ex, "") }()
 				time.Sleep(5 * time.Second)
 				synctest.Wait()
 
-				require.Equal(t, 1, strings.Count(f.shown.String(), own+":14: "+exception), f.shown.String())
+				require.Equal(t, 1, strings.Count(f.Shown.String(), own+":14: "+exception), f.Shown.String())
 				require.Equal(t, c.endsSoon, len(passed) > 0)
 				require.False(t, <-passed)
 			})
@@ -73,7 +74,7 @@ func TestTheExceptionsOfARightProgramAreNotBlamedOnIt(t *testing.T) {
 		belowOwnLine("/app/other_retry.py", "int(text)", "ValueError: no number"),
 		traceback("/app/retry.py", `user["name"]`, "KeyError: 'name'") + handled + raised,
 	} {
-		node := (&fakeLabs{service: "app"}).node()
+		node := (&fakelab.Lab{Service: "app"}).Node()
 		all := complaintsOf(node, log, files)
 		require.Len(t, all, 1, log)
 		require.Empty(t, all[0].place, log)
@@ -98,20 +99,20 @@ func TestOurProgramIsShownAsWholeFunctions(t *testing.T) {
 
 func TestACopyFromBeforeATaskHadItsFileIsReplacedAndKept(t *testing.T) {
 	t.Chdir(t.TempDir())
-	f := newFakeLabs(t, editTask())
-	old := f.tutor().Copy(t.Context(), editTask()).Dir
+	f := fakelab.New(t, editTask())
+	old := graderOf(f).Copy(t.Context(), editTask()).Dir
 	mine := labs.Replacement{File: "twemproxy.yml", New: "# mine\n"}
-	require.NoError(t, backup{}.replace(old, mine))
+	fakelab.Replace(t, old, mine)
 	require.NoError(t, os.Remove(filepath.Join(old, labs.GuideFile)))
 	rewritten := editTask()
 	rewritten.Edit = &format.Edit{Files: []string{labs.GuideFile}}
 
 	for range 2 {
-		require.Equal(t, "my-sharded-redis-2", filepath.Clean(f.tutor().Copy(t.Context(), rewritten).Dir))
+		require.Equal(t, "my-sharded-redis-2", filepath.Clean(graderOf(f).Copy(t.Context(), rewritten).Dir))
 	}
 
 	require.FileExists(t, filepath.Join("my-sharded-redis-2", labs.GuideFile))
-	require.Equal(t, 1, strings.Count(f.shown.String(), "this lab has changed"))
+	require.Equal(t, 1, strings.Count(f.Shown.String(), "this lab has changed"))
 	kept, err := os.ReadFile(filepath.Join(old, mine.File))
 	require.NoError(t, err)
 	require.Contains(t, string(kept), mine.New)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv/fakelab"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 )
@@ -15,17 +16,17 @@ import (
 const misspeltName = "NameError: name 'valeu' is not defined"
 
 // atCounterTask returns a learner whose check runs tally.py, takes some time, and fails with a report.
-func atCounterTask(t *testing.T, takes time.Duration, report string) (*fakeLabs, *tutor, format.Exercise) {
+func atCounterTask(t *testing.T, takes time.Duration, report string) (*fakelab.Lab, *Grader, format.Exercise) {
 	f, tutor, ex, _ := atTask(t, "concurrent-updates", "lose-nothing", "tally-1")
 	ex.Edit.Checks[0].Command = &format.Command{Node: "tally-1", Run: []string{"python3", "/app/check.py", "rivals"}}
-	f.prints = func() string {
-		if !strings.Contains(f.calls[len(f.calls)-1], "check.py") {
+	f.Prints = func() string {
+		if !strings.Contains(f.Calls[len(f.Calls)-1], "check.py") {
 			return "" // the parser
 		}
 		time.Sleep(takes)
 		return report
 	}
-	f.exit = 1
+	f.Exit = 1
 	return f, tutor, ex
 }
 
@@ -34,11 +35,11 @@ func TestAnExceptionIsReportedOnceAndHasOneOutcome(t *testing.T) {
 		t.Chdir(t.TempDir())
 		synctest.Test(t, func(t *testing.T) {
 			f, tutor, ex := atCounterTask(t, takes, "tally.py, line 14: "+misspeltName)
-			f.logs[1] = belowOwnLine("/app/tally.py", "write(name, valeu)", misspeltName)
+			f.Log[1] = belowOwnLine("/app/tally.py", "write(name, valeu)", misspeltName)
 
 			require.False(t, tries(t, tutor, ex, ""))
 
-			shown := f.shown.String()
+			shown := f.Shown.String()
 			require.Equal(t, 1, strings.Count(shown, misspeltName), shown)
 			require.Contains(t, shown, "0 of 3 points")
 			require.NotContains(t, shown, "nothing was checked")
@@ -50,11 +51,11 @@ func TestAnExceptionThatOnlyTheLogHasIsReportedOnce(t *testing.T) {
 	t.Chdir(t.TempDir())
 	synctest.Test(t, func(t *testing.T) {
 		f, tutor, ex := atCounterTask(t, 3*logInterval, "the counter is 45")
-		f.logs[1] = belowOwnLine("/app/tally.py", "write(name, valeu)", misspeltName)
+		f.Log[1] = belowOwnLine("/app/tally.py", "write(name, valeu)", misspeltName)
 
 		require.False(t, tries(t, tutor, ex, ""))
 
-		require.Equal(t, 1, strings.Count(f.shown.String(), "tally.py:14: "+misspeltName), f.shown.String())
+		require.Equal(t, 1, strings.Count(f.Shown.String(), "tally.py:14: "+misspeltName), f.Shown.String())
 	})
 }
 
@@ -65,7 +66,7 @@ func TestAFindingHasTheLastPrintsAndTheCommandThatRepeatsIt(t *testing.T) {
 
 		require.False(t, tries(t, tutor, ex, ""))
 
-		require.Contains(t, strings.Join(strings.Fields(f.shown.String()), " "),
+		require.Contains(t, strings.Join(strings.Fields(f.Shown.String()), " "),
 			"found: the counter is 45 the program printed: ... 3 4 5 6 7 "+
 				"run it again: ddsctl lab exec concurrent-updates tally-1 python3 /app/check.py rivals")
 	})
@@ -75,12 +76,12 @@ func TestACrashIsReportedWithThePrintsBeforeIt(t *testing.T) {
 	t.Chdir(t.TempDir())
 	synctest.Test(t, func(t *testing.T) {
 		f, tutor, ex, own := atTask(t, "queue-autoscaling", "zero", "scaler")
-		f.crashes, f.startErr = true, &ready.ExitError{Service: "scaler"}
-		f.logs[1] = "waiting is 0\n" + belowOwnLine("/app/scaler.py", "return valeu", misspeltName)
+		f.Crashes, f.StartErr = true, &ready.ExitError{Service: "scaler"}
+		f.Log[1] = "waiting is 0\n" + belowOwnLine("/app/scaler.py", "return valeu", misspeltName)
 
 		require.False(t, tries(t, tutor, ex, ""))
 
-		require.Contains(t, strings.Join(strings.Fields(f.shown.String()), " "),
+		require.Contains(t, strings.Join(strings.Fields(f.Shown.String()), " "),
 			own+":14: "+misspeltName+" the program printed: waiting is 0 nothing was checked")
 	})
 }

@@ -1,4 +1,5 @@
-// Package study applies the rules of exercises and lessons to a lab: attempts, hints, preparation and progress.
+// Package study applies the rules of exercises to a lab: preparation, attempts, grades and hints. A Grader does so
+// within a lesson, where it also applies the learner's saved files.
 package study
 
 import (
@@ -12,6 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/owncopy"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
@@ -25,7 +27,7 @@ import (
 // Lab is a lab with its exercises and the learner's progress.
 type Lab struct {
 	*labs.Lab
-	running *workspace.Lab // nil if it is not running
+	Running *workspace.Lab // nil if it is not running
 	Done    progress.Lab
 	unseen  []string // questions that the learner's class has just changed
 	applied bool     // the lesson has just applied the learner's copy
@@ -40,29 +42,29 @@ func (l *Lab) Sheet() score.Sheet { return score.For(l.Slug, l.ClassVersion()) }
 
 // nameInCommands returns the name under which the lab runs, or would run.
 func (l *Lab) nameInCommands() string {
-	if l.running != nil {
-		return l.running.Name
+	if l.Running != nil {
+		return l.Running.Name
 	}
 	return l.Slug
 }
 
-// isOurs reports whether the lab is running, and ddsctl may change its containers.
-func (l *Lab) isOurs() bool { return l.running != nil && !l.running.Attached() }
+// IsOurs reports whether the lab is running, and ddsctl may change its containers.
+func (l *Lab) IsOurs() bool { return l.Running != nil && !l.Running.Attached() }
 
 // Open opens the named lab or, without a name, the running one. The lab must have exercises.
 func Open(ctx context.Context, ws *workspace.Workspace, name string) (*Lab, error) {
-	return openExercises(ctx, environmentOf(ws), name)
+	return openExercises(ctx, labenv.Of(ws), name)
 }
 
-func openExercises(ctx context.Context, env environment, name string) (*Lab, error) {
-	l, err := openLab(ctx, env, name)
+func openExercises(ctx context.Context, env labenv.Env, name string) (*Lab, error) {
+	l, err := OpenLab(ctx, env, name)
 	if err == nil && (l.Format == nil || len(l.Format.Exercises) == 0) {
 		return nil, fmt.Errorf("%s has no exercises", l.Slug)
 	}
 	return l, err
 }
 
-func openLab(ctx context.Context, env environment, name string) (*Lab, error) {
+func OpenLab(ctx context.Context, env labenv.Env, name string) (*Lab, error) {
 	found := &Lab{}
 	all, runErr := env.Labs(ctx)
 	l, pickErr := workspace.Pick(all, name)
@@ -72,11 +74,12 @@ func openLab(ctx context.Context, env environment, name string) (*Lab, error) {
 	case runErr == nil && pickErr == nil:
 		definition, ok := env.Definition(ctx, l)
 		if !ok {
-			return nil, fmt.Errorf("cannot read the files of %s any more: they were moved or changed since it started", l.Name)
+			return nil, fmt.Errorf("cannot read the files of %s any more: they were moved or changed since it started",
+				l.Name)
 		}
 		found.Lab = definition
 		if l.Condition == workspace.Running {
-			found.running = &l
+			found.Running = &l
 		}
 		sayIfOutdated(env, l, definition)
 	case name == "" && runErr != nil:
@@ -91,7 +94,7 @@ func openLab(ctx context.Context, env environment, name string) (*Lab, error) {
 		found.Lab = definition
 	}
 	var err error
-	if found.Lab, err = personal(ctx, found.Lab); err != nil {
+	if found.Lab, err = Personal(ctx, found.Lab); err != nil {
 		return nil, err
 	}
 	found.Done, err = found.Sheet().Load()
@@ -99,7 +102,7 @@ func openLab(ctx context.Context, env environment, name string) (*Lab, error) {
 }
 
 // sayIfOutdated tells a student whose running lab is not the version that the class offers now.
-func sayIfOutdated(env environment, running workspace.Lab, lab *labs.Lab) {
+func sayIfOutdated(env labenv.Env, running workspace.Lab, lab *labs.Lab) {
 	current := classlabs.Resolve(lab.Slug)
 	counts := "This one still earns points."
 	if lab.ClassVersion() == "" {
@@ -142,7 +145,7 @@ func OpenExercise(ctx context.Context, ws *workspace.Workspace, name, id string)
 	if err != nil || ex.Predict == nil {
 		return l, ex, err
 	}
-	changed, err := fetchSeeds(ctx, ws.Console, l.Lab)
+	changed, err := FetchSeeds(ctx, ws.Console, l.Lab)
 	if err != nil || len(changed) == 0 {
 		return l, ex, err
 	}
@@ -171,7 +174,7 @@ func (l *Lab) missing(done progress.Lab, ex format.Exercise) []string {
 	}
 	return slices.DeleteFunc(l.Sheet().Corrected(done).Missing(ex), func(id string) bool {
 		needed, err := l.Find(id)
-		runsOnSolution := needed.Edit != nil && needsLab(ex)
+		runsOnSolution := needed.Edit != nil && NeedsLab(ex)
 		return err == nil && (l.openPrediction(needed) != "" || (l.inLesson && !runsOnSolution))
 	})
 }
@@ -179,7 +182,8 @@ func (l *Lab) missing(done progress.Lab, ex format.Exercise) []string {
 // requireUnlocked returns an error if the exercise has prerequisites that are not passed yet.
 func (l *Lab) requireUnlocked(ex format.Exercise) error {
 	if missing := l.missing(l.Done, ex); len(missing) > 0 {
-		return hint.Wrap(fmt.Errorf("%s is locked until you pass %s", ex.ID, strings.Join(missing, ", ")), "start with `ddsctl exercise show %s`", missing[0])
+		return hint.Wrap(fmt.Errorf("%s is locked until you pass %s", ex.ID, strings.Join(missing, ", ")),
+			"start with `ddsctl exercise show %s`", missing[0])
 	}
 	return nil
 }
@@ -203,7 +207,8 @@ func (l *Lab) Tasks(args []string) ([]format.Exercise, error) {
 			return nil, err
 		}
 		if ex.Predict != nil {
-			return nil, exit.Usagef("%s is a question, not a task: answer it with `ddsctl exercise answer %s ANSWER`", ex.ID, ex.ID)
+			return nil, exit.Usagef("%s is a question, not a task: answer it with `ddsctl exercise answer %s ANSWER`",
+				ex.ID, ex.ID)
 		}
 		return []format.Exercise{ex}, nil
 	}
@@ -211,7 +216,8 @@ func (l *Lab) Tasks(args []string) ([]format.Exercise, error) {
 		return e.Predict != nil || len(l.missing(l.Done, e)) > 0 || (e.Edit != nil && l.Folder() == nil)
 	})
 	if len(tasks) == 0 {
-		return nil, fmt.Errorf("%s has no task to check now: `ddsctl exercise list` shows the state of each exercise", l.Slug)
+		return nil, fmt.Errorf("%s has no task to check now: `ddsctl exercise list` shows the state of each exercise",
+			l.Slug)
 	}
 	return tasks, nil
 }

@@ -11,11 +11,10 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
-// personal returns a lab with the questions that the learner's class has made personal in the learner's own form.
-func personal(ctx context.Context, lab *labs.Lab) (*labs.Lab, error) {
+// Personal returns a lab with the questions that the learner's class has made personal in the learner's own form.
+func Personal(ctx context.Context, lab *labs.Lab) (*labs.Lab, error) {
 	seeds := member.Seeds()
 	if len(seeds) == 0 || lab.Format == nil {
 		return lab, nil
@@ -29,7 +28,8 @@ func personal(ctx context.Context, lab *labs.Lab) (*labs.Lab, error) {
 		}
 		var err error
 		if file.Exercises[i], err = ex.For(seed); err != nil {
-			return nil, hint.Wrap(fmt.Errorf("draw your form of %s: %w", ex.ID, err), "tell your instructor; `ddsctl lab lint` shows the mistake in the lab")
+			return nil, hint.Wrap(fmt.Errorf("draw your form of %s: %w", ex.ID, err),
+				"tell your instructor; `ddsctl lab lint` shows the mistake in the lab")
 		}
 	}
 	return &own, nil
@@ -37,7 +37,7 @@ func personal(ctx context.Context, lab *labs.Lab) (*labs.Lab, error) {
 
 // originalExercise returns the catalogue's version of an exercise in a copy, or else the exercise itself.
 func originalExercise(ctx context.Context, lab *labs.Lab, ex format.Exercise) format.Exercise {
-	if original, ok := originalOf(ctx, lab); ok && original.Format != nil {
+	if original, ok := OriginalOf(ctx, lab); ok && original.Format != nil {
 		if found, err := (&Lab{Lab: original}).Find(ex.ID); err == nil {
 			return found
 		}
@@ -45,9 +45,9 @@ func originalExercise(ctx context.Context, lab *labs.Lab, ex format.Exercise) fo
 	return ex
 }
 
-// fetchSeeds asks the learner's class which questions are personal. It returns those of the lab that have changed, and
+// FetchSeeds asks the learner's class which questions are personal. It returns those of the lab that have changed, and
 // names them to the learner.
-func fetchSeeds(ctx context.Context, con *console.Console, lab *labs.Lab) (changed []string, err error) {
+func FetchSeeds(ctx context.Context, con *console.Console, lab *labs.Lab) (changed []string, err error) {
 	before := member.Seeds()
 	if err := member.FetchSeeds(ctx); err != nil || lab.Format == nil {
 		return nil, err
@@ -65,28 +65,10 @@ func fetchSeeds(ctx context.Context, con *console.Console, lab *labs.Lab) (chang
 		}
 	}
 	if len(added) > 0 {
-		con.Say("your class gives each student their own form of %s; earlier answers do not count there", strings.Join(added, ", "))
+		con.Say("your class gives each student their own form of %s; earlier answers do not count there",
+			strings.Join(added, ", "))
 	}
 	return changed, nil
-}
-
-// personalSteps puts the learner's own form of the questions into the steps of a lesson.
-func personalSteps(ctx context.Context, con *console.Console, lab *labs.Lab, steps []lesson.Step) error {
-	if _, err := fetchSeeds(ctx, con, lab); err != nil {
-		return err
-	}
-	own, err := personal(ctx, lab)
-	if err != nil {
-		return err
-	}
-	for _, asked := range stepsOf(own) {
-		if asked.Exercise != nil && asked.Exercise.Drawn != nil {
-			if i := slices.IndexFunc(steps, func(s lesson.Step) bool { return s.Exercise != nil && s.Exercise.ID == asked.Exercise.ID }); i >= 0 {
-				steps[i] = asked
-			}
-		}
-	}
-	return nil
 }
 
 // requireSeen returns an error if a question has changed since the learner can have read it.
@@ -95,5 +77,12 @@ func (l *Lab) requireSeen(ex format.Exercise) error {
 		return nil
 	}
 	return hint.Wrap(fmt.Errorf("your class has changed the question %s", ex.ID),
-		"read it with `ddsctl exercise show %s --lab %s`, and answer again. This did not count as an attempt.", ex.ID, l.Slug)
+		"read it with `ddsctl exercise show %s --lab %s`, and answer again. This did not count as an attempt.", ex.ID,
+		l.Slug)
+}
+
+// OriginalOf returns the lab of the catalogue that has the same name.
+func OriginalOf(ctx context.Context, lab *labs.Lab) (*labs.Lab, bool) {
+	original, err := labs.Open(ctx, lab.Slug, labs.Options{}) // not the class's, which is a stranger
+	return original, err == nil && original.Source == labs.SourceCatalogue
 }

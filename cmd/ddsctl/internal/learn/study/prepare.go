@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/owncopy"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
@@ -17,15 +18,16 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
-// prepare brings the running lab into the state that an exercise is about, or returns an error that names what is in the way.
-func prepare(ctx context.Context, env environment, l *Lab, ex format.Exercise) error {
-	if l.running.Attached() || ex.Do != nil { // the state of the lab is the solution of a task
+// prepare brings the running lab into the state that an exercise is about, or returns an error that names what is in
+// the way.
+func prepare(ctx context.Context, env labenv.Env, l *Lab, ex format.Exercise) error {
+	if l.Running.Attached() || ex.Do != nil { // the state of the lab is the solution of a task
 		return nil
 	}
-	if l.aboutCopy(ex) {
+	if l.AboutCopy(ex) {
 		return l.requireSetting(ex)
 	}
-	return restoreLab(ctx, env, l, subject(ex), ex.Variant)
+	return RestoreLab(ctx, env, l, subject(ex), ex.Variant)
 }
 
 // subject returns what a message calls the current exercise. A lesson never shows its ID.
@@ -39,7 +41,7 @@ func subject(ex format.Exercise) string {
 // requireSetting returns an error if an exercise is about the learner's copy, and that is not running as it must.
 func (l *Lab) requireSetting(ex format.Exercise) error {
 	need := exercise.SettingOf(ex, l.Format.Exercises)
-	folder, asked := l.Folder(), l.running.Asked().Asked
+	folder, asked := l.Folder(), l.Running.Asked().Asked
 	switch {
 	case ex.Edit != nil && folder != nil && asked.Variant != need.Variant:
 		return l.wrongVariant(ex, asked.Variant)
@@ -84,31 +86,31 @@ func (l *Lab) requireSolution(ex format.Exercise, solution string) error {
 	return nil
 }
 
-// restoreLab heals the lab and starts it with its original files and the variant that what, an exercise or a step, is about. It also replaces stopped, removed and
-// additional nodes.
-func restoreLab(ctx context.Context, env environment, l *Lab, what, variant string) error {
-	if err := env.heal(ctx, *l.running); err != nil {
+// RestoreLab heals the lab and starts it with its original files and the variant that what, an exercise or a step, is
+// about. It also replaces stopped, removed and additional nodes.
+func RestoreLab(ctx context.Context, env labenv.Env, l *Lab, what, variant string) error {
+	if err := env.HealLab(ctx, *l.Running); err != nil {
 		return err
 	}
-	again := l.running.Again()
+	again := l.Running.Again()
 	changed, err := l.ChangedFiles()
 	if err != nil {
 		return err
 	}
-	if note := l.restoreNote(what, variant, len(changed) > 0); note != "" {
+	if note := l.RestoreNote(what, variant, len(changed) > 0); note != "" {
 		env.Say("%s", note)
 	}
 	if len(changed) > 0 {
 		owncopy.Remember(l.Lab)
-		again = l.running.AgainFrom(l.Original())
+		again = l.Running.AgainFrom(l.Original())
 	}
 	again.Source.Variant = variant
 	return l.restart(ctx, env, again, what)
 }
 
-// restoreNote returns a line about the files or the variant that restoreLab replaces, or "" if they stay.
-func (l *Lab) restoreNote(what, variant string, edited bool) string {
-	switch running := l.running.Asked().Variant; {
+// RestoreNote returns a line about the files or the variant that RestoreLab replaces, or "" if they stay.
+func (l *Lab) RestoreNote(what, variant string, edited bool) string {
+	switch running := l.Running.Asked().Variant; {
 	case edited:
 		uses := "the original lab"
 		if variant != "" {
@@ -125,15 +127,15 @@ func (l *Lab) restoreNote(what, variant string, edited bool) string {
 }
 
 // restart brings the running lab back to a request, and reads it again.
-func (l *Lab) restart(ctx context.Context, env environment, again workspace.Request, what string) error {
+func (l *Lab) restart(ctx context.Context, env labenv.Env, again workspace.Request, what string) error {
 	var late *ready.TimeoutError
-	if err := env.update(ctx, env.Console, again); errors.As(err, &late) {
+	if err := env.Update(ctx, env.Console, again); errors.As(err, &late) {
 		// The learner may have caused it, for example by locking a table.
 		env.Say("%s is still not ready: %s is measured on the lab as it is now", late.Service, what)
 	} else if err != nil {
 		return fmt.Errorf("restore the lab for %s: %w", what, err)
 	}
-	restored, err := openLab(ctx, env, l.running.Name)
+	restored, err := OpenLab(ctx, env, l.Running.Name)
 	if err != nil {
 		return err
 	}
@@ -143,11 +145,11 @@ func (l *Lab) restart(ctx context.Context, env environment, again workspace.Requ
 }
 
 // obstacles returns what may be in the way of a task that failed.
-func obstacles(ctx context.Context, env environment, l *Lab, ex format.Exercise) []string {
-	if ex.Do == nil || l.Source == "" || !l.isOurs() {
+func obstacles(ctx context.Context, env labenv.Env, l *Lab, ex format.Exercise) []string {
+	if ex.Do == nil || l.Source == "" || !l.IsOurs() {
 		return nil
 	}
-	opened, err := env.connect(ctx, *l.running)
+	opened, err := env.Connect(ctx, *l.Running)
 	if err != nil {
 		return nil
 	}
@@ -156,5 +158,14 @@ func obstacles(ctx context.Context, env environment, l *Lab, ex format.Exercise)
 	if err != nil {
 		return nil
 	}
-	return exercise.Obstacles(ex, l.running.Asked().Variant, faults)
+	return exercise.Obstacles(ex, l.Running.Asked().Variant, faults)
+}
+
+// RestoreOriginal heals a running lab, and starts its original files with a variant, for a step of a lesson.
+func RestoreOriginal(ctx context.Context, env labenv.Env, project, variant string) error {
+	l, err := OpenLab(ctx, env, project)
+	if err != nil || !l.IsOurs() {
+		return err
+	}
+	return RestoreLab(ctx, env, l, "this step", variant)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv/fakelab"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -20,7 +21,7 @@ func TestAVerdictInALessonShowsWhatFailedAndCountsTheRest(t *testing.T) {
 		summarizeChecks(console.New(nil, &shown, &shown), ex, exercise.Result{Checks: checks})
 		return strings.Join(strings.Fields(shown.String()), " ")
 	}
-	task, held := pingTask(), exercise.Check{Text: "unchanged", Verdict: expect.Holds}
+	task, held := fakelab.PingTask(), exercise.Check{Text: "unchanged", Verdict: expect.Holds}
 	failed := exercise.Check{Text: "users get pages", Verdict: expect.Fails}
 	unknown := exercise.Check{Text: "the herd is the same", Verdict: expect.Unknown}
 	require.Equal(t, "✗ users get pages ? the herd is the same ✓ 2 other conditions hold",

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv/fakelab"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -22,13 +23,13 @@ func TestAForgottenTopicShowsTheCountsAndTheSplittersWarning(t *testing.T) {
 		t.Chdir(t.TempDir())
 		synctest.Test(t, func(t *testing.T) {
 			f, tutor, ex, _ := atTask(t, "event-patterns", "a-topic-for-asia", "splitter")
-			f.reconfigures, f.exit = changed, 1
-			f.prints = func() string { return "error: some records are missing, duplicated or unexpected\n" + counts }
-			f.logs = [2]string{usual, strings.Repeat(usual+warning, minRepeated)}
+			f.Reconfigures, f.Exit = changed, 1
+			f.Prints = func() string { return "error: some records are missing, duplicated or unexpected\n" + counts }
+			f.Log = [2]string{usual, strings.Repeat(usual+warning, minRepeated)}
 
 			require.False(t, tries(t, tutor, ex, ""))
 
-			shown := f.shown.String()
+			shown := f.Shown.String()
 			assert.Contains(t, shown, counts)
 			assert.Equal(t, changed, strings.Contains(shown, `log of splitter: level=WARN msg="cannot send"`), shown)
 			assert.Equal(t, changed, strings.Contains(shown, "UNKNOWN_TOPIC_OR_PARTITION"), shown)
@@ -44,17 +45,17 @@ func TestAFailedCheckShowsOnlyTheFieldsOfJSONThatItReads(t *testing.T) {
 	require.NoError(t, err)
 
 	synctest.Test(t, func(t *testing.T) {
-		ex := pingTask()
+		ex := fakelab.PingTask()
 		ex.Do.Checks = []format.Check{move.Do.Checks[0]}
-		f := newFakeLabs(t, ex)
-		f.prints = func() string {
+		f := fakelab.New(t, ex)
+		f.Prints = func() string {
 			return `{"environment":"cloud","current":"mysql-1:3306","switches":0,"gap_seconds":0,"servers":[` +
 				`{"address":"mysql-1:3306","well":true},{"address":"mysql-2:3306","well":true}],"connections":8}`
 		}
 
-		require.False(t, tries(t, f.tutor(), ex, ""))
+		require.False(t, tries(t, graderOf(f), ex, ""))
 
-		require.Contains(t, f.shown.String(),
+		require.Contains(t, f.Shown.String(),
 			"found: environment: cloud, current: mysql-1:3306, address: mysql-1:3306, address: mysql-2:3306\n")
 	})
 }

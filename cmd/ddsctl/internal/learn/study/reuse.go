@@ -35,7 +35,7 @@ func (l *Lab) readNote(name string) []byte { return note.Read(l.Slug, name) }
 func (l *Lab) identity(ex format.Exercise) string {
 	var nodes []string
 	var started time.Time
-	for _, c := range l.running.State.Containers {
+	for _, c := range l.Running.State.Containers {
 		if c.Helper() == "" {
 			nodes = append(nodes, c.Service+" "+c.ConfigHash)
 		}
@@ -45,13 +45,14 @@ func (l *Lab) identity(ex format.Exercise) string {
 	}
 	slices.Sort(nodes)
 	sum := sha256.New()
-	_ = json.NewEncoder(sum).Encode([]any{l.running.Name, started.Unix(), nodes, l.Workloads(), ex.Variant, ex.Predict.Number, ex.Drawn != nil})
+	_ = json.NewEncoder(sum).Encode([]any{l.Running.Name, started.Unix(), nodes, l.Workloads(), ex.Variant,
+		ex.Predict.Number, ex.Drawn != nil})
 	return hex.EncodeToString(sum.Sum(nil))
 }
 
 // keepMeasurement stores the measurement for the next answer if this one has failed, and otherwise deletes it.
 func (l *Lab) keepMeasurement(ex format.Exercise, evidence exercise.Evidence, verdict expect.Verdict) {
-	if evidence.Measure == nil || l.running == nil {
+	if evidence.Measure == nil || l.Running == nil {
 		return
 	}
 	_ = os.Remove(note.File(l.Slug, ex.ID+".measured"))

@@ -18,7 +18,7 @@ import (
 )
 
 // original returns the lab that the learner's copy was made from.
-func (b *bench) original(ctx context.Context) (*labs.Lab, error) {
+func (b *taskCopy) original(ctx context.Context) (*labs.Lab, error) {
 	original, err := labs.Open(ctx, b.lab.Original(), labs.Options{Inspect: true})
 	if err != nil {
 		return nil, fmt.Errorf("%s is not a copy of a lab of the catalogue or of your class", b.files.Dir)
@@ -27,14 +27,14 @@ func (b *bench) original(ctx context.Context) (*labs.Lab, error) {
 }
 
 // RestoreFile resets a file of a task to its original text, and keeps the learner's version beside it.
-func (t *tutor) RestoreFile(ctx context.Context, ex format.Exercise, name string) {
-	done, err := t.bench.restore(ctx, ex, name)
+func (g *Grader) RestoreFile(ctx context.Context, ex format.Exercise, name string) {
+	done, err := g.copy.restore(ctx, ex, name)
 	if err != nil {
-		t.env.Report(ctx, fmt.Errorf("restore a file: %w", err))
+		g.env.Report(ctx, fmt.Errorf("restore a file: %w", err))
 		return
 	}
-	t.bench.restored = t.bench.files.Version()
-	t.env.Say("%s", done)
+	g.copy.restored = g.copy.files.Version()
+	g.env.Say("%s", done)
 }
 
 // filesNamed returns the files that a learner can mean by a path. That is the longest one with which the path ends, or
@@ -51,7 +51,7 @@ func filesNamed(files []string, name string) []string {
 }
 
 // restore returns a sentence about what it has done. name is a path of the learner's, or its end.
-func (b *bench) restore(ctx context.Context, ex format.Exercise, name string) (string, error) {
+func (b *taskCopy) restore(ctx context.Context, ex format.Exercise, name string) (string, error) {
 	files := filesNamed(ex.Edit.Files, name)
 	if len(files) != 1 {
 		return "", hint.Wrap(fmt.Errorf("this task is about %s", strings.Join(ex.Edit.Files, ", ")),
@@ -79,8 +79,8 @@ func (b *bench) restore(ctx context.Context, ex format.Exercise, name string) (s
 
 // Solution returns how the author's solution of a task differs from the learner's files, in Markdown. It returns "" if
 // the lab has none, like those that a class hands out.
-func (t *tutor) Solution(ctx context.Context, ex format.Exercise) string {
-	b := t.benchOf(ex)
+func (g *Grader) Solution(ctx context.Context, ex format.Exercise) string {
+	b := g.copyOf(ex)
 	if b == nil {
 		return ""
 	}
@@ -104,7 +104,7 @@ func (t *tutor) Solution(ctx context.Context, ex format.Exercise) string {
 
 // solvedFiles returns the files that the solution of a task edits, by name. They also have the solutions of the other
 // tasks that the learner is done with, but not of those that are still open.
-func (b *bench) solvedFiles(ctx context.Context, ex format.Exercise) (map[string]string, error) {
+func (b *taskCopy) solvedFiles(ctx context.Context, ex format.Exercise) (map[string]string, error) {
 	original, err := b.original(ctx)
 	if err != nil {
 		return nil, err

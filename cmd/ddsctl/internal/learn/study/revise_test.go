@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv/fakelab"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/slip"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -20,19 +21,19 @@ import (
 )
 
 // atTask returns a learner at a task of a lab, with the path of its file. The task has one check, which fails.
-func atTask(t *testing.T, slug, id, service string) (*fakeLabs, *tutor, format.Exercise, string) {
-	f := newFakeLabs(t)
+func atTask(t *testing.T, slug, id, service string) (*fakelab.Lab, *Grader, format.Exercise, string) {
+	f := fakelab.New(t)
 	var err error
-	f.files, err = labs.Open(t.Context(), slug, labs.Options{})
+	f.Files, err = labs.Open(t.Context(), slug, labs.Options{})
 	require.NoError(t, err)
-	ex, err := (&Lab{Lab: f.files}).Find(id)
+	ex, err := (&Lab{Lab: f.Files}).Find(id)
 	require.NoError(t, err)
-	ex.Needs, ex.Edit.Checks = nil, pingTask().Do.Checks
-	f.files.Format.Exercises, f.service = []format.Exercise{ex}, service
-	tutor := f.tutor()
+	ex.Needs, ex.Edit.Checks = nil, fakelab.PingTask().Do.Checks
+	f.Files.Format.Exercises, f.Service = []format.Exercise{ex}, service
+	tutor := graderOf(f)
 	own := filepath.Join(tutor.Copy(t.Context(), ex).Dir, ex.Edit.Files[0])
-	require.NoError(t, backup{}.replace(filepath.Dir(own), labs.Replacement{File: ex.Edit.Files[0], New: "# mine\n"}))
-	tutor.bench.taken = ""
+	fakelab.Replace(t, filepath.Dir(own), labs.Replacement{File: ex.Edit.Files[0], New: "# mine\n"})
+	tutor.copy.taken = ""
 	return f, tutor, ex, own
 }
 
@@ -50,13 +51,13 @@ func TestAMisspeltNameEndsTheChecks(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, tutor, ex, own := atTask(t, "faas-2fa", "once", "functions")
 		ex.Edit.Checks[0].Within = workload.Duration(time.Minute)
-		inside := tutor.bench.editedFiles(ex)[0].Inside
-		f.logs[1] = traceback(inside, `call(reqest["id"])`, "NameError: name 'reqest' is not defined")
+		inside := tutor.copy.editedFiles(ex)[0].Inside
+		f.Log[1] = traceback(inside, `call(reqest["id"])`, "NameError: name 'reqest' is not defined")
 		began := time.Now()
 		require.False(t, tries(t, tutor, ex, ""))
-		require.Contains(t, f.shown.String(), own+":14: NameError: name 'reqest'")
+		require.Contains(t, f.Shown.String(), own+":14: NameError: name 'reqest'")
 		require.Less(t, time.Since(began), ex.Edit.Checks[0].Within.Std()/2)
-		require.Empty(t, f.progress(t, ex).Attempts)
+		require.Empty(t, f.ProgressIn(t, ex).Attempts)
 	})
 }
 
@@ -64,11 +65,11 @@ func TestTheLogsAreWatchedOverOneConnection(t *testing.T) {
 	t.Chdir(t.TempDir())
 	synctest.Test(t, func(t *testing.T) {
 		f, tutor, ex, _ := atTask(t, "faas-2fa", "once", "functions")
-		before := f.connections.Load()
+		before := f.Connections.Load()
 		ctx, cancel := context.WithTimeout(t.Context(), 10*logInterval)
 		defer cancel()
-		require.Nil(t, tutor.awaitSlip(ctx, tutor.bench, ex))
-		require.Equal(t, before+1, f.connections.Load())
+		require.Nil(t, tutor.awaitSlip(ctx, tutor.copy, ex))
+		require.Equal(t, before+1, f.Connections.Load())
 	})
 }
 
@@ -83,10 +84,10 @@ func TestAFailedTaskBeginsWithWhatIsNewInTheLog(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, tutor, ex, _ := atTask(t, "replicated-service", "probe", "balancer")
 		provoked := traceback("/etc/haproxy/haproxy.cfg", "raise OSError()", "OSError: the gateway returned 502")
-		f.logs = [2]string{down("503"), down("503") + provoked + down("404")}
+		f.Log = [2]string{down("503"), down("503") + provoked + down("404")}
 		require.False(t, tries(t, tutor, ex, ""))
-		require.Regexp(t, `new in the log of balancer: Server .* code: 404\n\S+  Add a readiness`, f.shown.String())
-		require.NotRegexp(t, `50[23]`, f.shown.String())
+		require.Regexp(t, `new in the log of balancer: Server .* code: 404\n\S+  Add a readiness`, f.Shown.String())
+		require.NotRegexp(t, `50[23]`, f.Shown.String())
 	})
 }
 
@@ -97,18 +98,18 @@ func TestAFileIsComparedWithOursAndRestored(t *testing.T) {
 	require.Regexp(t, difference, tutor.Solution(t.Context(), ex))
 
 	tutor.RestoreFile(t.Context(), ex, "compose.yaml")
-	require.Contains(t, f.shown.String(), "`u twemproxy.yml`")
+	require.Contains(t, f.Shown.String(), "`u twemproxy.yml`")
 	for range 2 {
 		tutor.RestoreFile(t.Context(), ex, "")
 	}
-	given, err := f.files.File(ex.Edit.Files[0])
+	given, err := f.Files.File(ex.Edit.Files[0])
 	require.NoError(t, err)
 	for name, want := range map[string]string{own: string(given), own + ".mine": string(given) + "# mine\n"} {
 		text, err := os.ReadFile(name)
 		require.NoError(t, err)
 		require.Equal(t, want, string(text))
 	}
-	require.Equal(t, 1, strings.Count(f.shown.String(), "is restored"))
+	require.Equal(t, 1, strings.Count(f.Shown.String(), "is restored"))
 }
 
 func TestAFolderTellsFilesWithTheSameNameApart(t *testing.T) {
@@ -134,10 +135,10 @@ func TestARestoredFileIsAppliedWithoutACheck(t *testing.T) {
 		f, tutor, ex, _ := atTask(t, "sharded-redis", "eject", "twemproxy")
 		tutor.RestoreFile(t.Context(), ex, "")
 		require.False(t, tries(t, tutor, ex, ""))
-		require.Contains(t, f.calls, "apply")
-		require.NotContains(t, f.shown.String(), ex.Title)
+		require.Contains(t, f.Calls, "apply")
+		require.NotContains(t, f.Shown.String(), ex.Title)
 		require.False(t, tries(t, tutor, ex, ""))
-		require.Contains(t, f.shown.String(), ex.Title, "Enter still checks it")
+		require.Contains(t, f.Shown.String(), ex.Title, "Enter still checks it")
 	})
 }
 
@@ -145,13 +146,13 @@ func TestAProgramThatDoesNotStartIsQuotedFromTheCauseOn(t *testing.T) {
 	t.Chdir(t.TempDir())
 	_, tutor, ex, own := atTask(t, "sharded-redis", "eject", "twemproxy")
 	typo := labs.Replacement{File: ex.Edit.Files[0], Old: "auto_eject_hosts: false", New: "auto_eject_hosts: ture"}
-	require.NoError(t, backup{}.replace(filepath.Dir(own), typo))
+	fakelab.Replace(t, filepath.Dir(own), typo)
 	exited := &ready.ExitError{Service: "twemproxy", Log: []string{
 		"nc.c:182 nutcracker-0.5.0 built for Linux started on pid 1",
 		`nc_conf.c:529 conf: directive "auto_eject_hosts" is not "true" or "false"`,
 		"nutcracker: configuration file '/etc/twemproxy/twemproxy.yml' syntax is invalid",
 	}}
-	words := slip.EditedWords(t.Context(), tutor.bench.lab.Lab, tutor.bench.files.Dir, ex.Edit.Files)
-	err := slip.Explain(exited, tutor.bench.editedFiles(ex), words...)
+	words := slip.EditedWords(t.Context(), tutor.copy.lab.Lab, tutor.copy.files.Dir, ex.Edit.Files)
+	err := slip.Explain(exited, tutor.copy.editedFiles(ex), words...)
 	require.ErrorContains(t, err, "with your change:\n"+exited.Log[1])
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/member"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv/fakelab"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/client"
@@ -20,25 +21,25 @@ func TestAPassedTaskHasItsOwnFilesAsSourceAndSaysSoBefore(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ex := editTask()
 		ex.Edit.Files = []string{"twemproxy.yml"}
-		f := newFakeLabs(t, ex)
-		f.prints = func() string { return "PONG" }
+		f := fakelab.New(t, ex)
+		f.Prints = func() string { return "PONG" }
 		student := client.Member{Joined: class.Joined{Class: "Autumn", ID: "0123456789abcdef", Name: "Ada"}}
 		student.ByHand = true
 		require.NoError(t, student.Save(member.File()))
 
-		tutor := f.tutor()
+		tutor := graderOf(f)
 		dir := tutor.Copy(t.Context(), ex).Dir
 		require.NoError(t, tutor.Prepare(t.Context(), ex))
-		require.Contains(t, f.shown.String(), "when you pass, Autumn gets your twemproxy.yml, and no other file")
+		require.Contains(t, f.Shown.String(), "when you pass, Autumn gets your twemproxy.yml, and no other file")
 
-		given, err := f.files.File("twemproxy.yml")
+		given, err := f.Files.File("twemproxy.yml")
 		require.NoError(t, err)
 		edited := string(given) + "# mine\n"
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "twemproxy.yml"), []byte(edited), 0o600))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "notes.txt"), []byte("private"), 0o600))
-		require.True(t, tries(t, tutor, ex, ""), f.shown.String())
+		require.True(t, tries(t, tutor, ex, ""), f.Shown.String())
 
-		evidence, err := score.For(f.files.Slug, "").Evidence(ex.ID)
+		evidence, err := score.For(f.Files.Slug, "").Evidence(ex.ID)
 		require.NoError(t, err)
 		files, err := exercise.SourceIn(evidence)
 		require.NoError(t, err)

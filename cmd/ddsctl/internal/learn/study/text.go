@@ -81,14 +81,16 @@ func Text(s Showing) string {
 	case len(s.Files) > 0 && strings.Contains(s.Text, "ddsctl lab "): // it names a folder and its commands itself
 		fmt.Fprintf(&b, "\n\nEdit %s in your copy of the lab.", strings.Join(s.Files, ", "))
 	case len(s.Files) > 0:
-		fmt.Fprintf(&b, "\n\nEdit %s in a copy of the lab: `ddsctl lab init %s ./mine`, then `ddsctl lab apply ./mine`.", strings.Join(s.Files, ", "), s.Lab)
+		fmt.Fprintf(&b, "\n\nEdit %s in a copy of the lab: `ddsctl lab init %s ./mine`, "+
+			"then `ddsctl lab apply ./mine`.", strings.Join(s.Files, ", "), s.Lab)
 	}
-	fmt.Fprintf(&b, "\n\n%s of %d points, %s\n\n    %s\n", console.Points(s.Points), s.Worth, strings.TrimSpace(s.State+". "+s.Takes), command)
+	fmt.Fprintf(&b, "\n\n%s of %d points, %s\n\n    %s\n", console.Points(s.Points), s.Worth,
+		strings.TrimSpace(s.State+". "+s.Takes), command)
 	return b.String()
 }
 
-// FilesNote returns a sentence with the commands that show the files that a text mentions. The learner has no other way to read the files of a lab from
-// the catalogue without making a copy.
+// FilesNote returns a sentence with the commands that show the files that a text mentions. The learner has no other way
+// to read the files of a lab from the catalogue without making a copy.
 func FilesNote(lab *labs.Lab, text string) string {
 	if !lab.IsOriginal() {
 		return ""
@@ -105,7 +107,7 @@ func FilesNote(lab *labs.Lab, text string) string {
 
 // Showing returns all that a learner may see of an exercise.
 func (l *Lab) Showing(ex format.Exercise) Showing {
-	shown := Showing{Entry: l.Entry(ex), Text: ex.Text + scopeNote(ex), Takes: exercise.Takes(ex)}
+	shown := Showing{Entry: l.Entry(ex), Text: ex.Text + ScopeNote(ex), Takes: exercise.Takes(ex)}
 	if p := ex.Predict; p != nil {
 		shown.Choices, shown.Form = p.Choices, exercise.Form(ex)
 		if p.Number != nil {
@@ -136,6 +138,8 @@ func GuideSoFar(lab *labs.Lab, store progress.Store) string {
 	if len(open) == 0 {
 		return lab.Guide()
 	}
-	return lesson.WithoutAnswers(lab.Guide(), fmt.Sprintf("## Watch and Why\n\nThese sections appear after you have answered the lab's questions (%s). "+
-		"`ddsctl learn %s` asks them. To read everything now, run `ddsctl lab show %[2]s --all`.", strings.Join(open, ", "), lab.Slug))
+	return lesson.WithoutAnswers(lab.Guide(), fmt.Sprintf("## Watch and Why\n\n"+
+		"These sections appear after you have answered the lab's questions (%s). "+
+		"`ddsctl learn %s` asks them. To read everything now, run `ddsctl lab show %[2]s --all`.",
+		strings.Join(open, ", "), lab.Slug))
 }

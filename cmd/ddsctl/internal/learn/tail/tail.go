@@ -1,0 +1,35 @@
+// Package tail keeps the end of an output.
+package tail
+
+import "sync"
+
+const maxSize = 1 << 20
+
+// Buffer keeps the end of what commands print. Jobs in the background may write to it at any time.
+type Buffer struct {
+	mu   sync.Mutex
+	text []byte
+}
+
+func (b *Buffer) Write(p []byte) (int, error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.text = append(b.text, p...)
+	b.text = b.text[max(0, len(b.text)-maxSize):]
+	return len(p), nil
+}
+
+func (b *Buffer) String() string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return string(b.text)
+}
+
+// Take returns the text and forgets it.
+func (b *Buffer) Take() string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	text := string(b.text)
+	b.text = nil
+	return text
+}
