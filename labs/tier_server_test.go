@@ -55,3 +55,19 @@ print(statuses)
 	require.Regexp(t, `(?s)endless_service.py", line \d+.*EndlessLoop: requests keep the CPU busy`, printed)
 	require.Contains(t, printed, "[500, 500, 500, 500]")
 }
+
+func TestATierCountsASuccessWhoseCallHasNotSucceeded(t *testing.T) {
+	const script = `
+import email.message, socket
+import tier_server, tier_settings
+caller, _other = socket.socketpair()
+for calls in [], [tier_settings.CallSettings("http://shop/")]:
+    service = tier_server.Service("gateway", tier_settings.Settings(calls=calls), lambda request: None)
+    service.respond(email.message.Message(), caller)
+    print(service.metrics.page())
+`
+
+	printed := ostest.Python(t, script, pythonLibrary)
+
+	require.Regexp(t, `(?s)\ntier_incomplete_total 0\.0\n.*\ntier_incomplete_total 1\.0\n`, printed)
+}

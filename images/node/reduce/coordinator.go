@@ -230,6 +230,8 @@ type Status struct {
 	ReadBytes  int64 `json:"read_bytes"`
 	MapBytes   int64 `json:"map_bytes"`
 	MergeBytes int64 `json:"merge_bytes"`
+	// ResultBytes is the size of the final result, or 0 until there is one.
+	ResultBytes int64 `json:"result_bytes"`
 	// Seconds is the time from the start to the last partial result.
 	Seconds float64 `json:"seconds"`
 }
@@ -245,6 +247,7 @@ func (r *run) status() Status {
 	for _, shard := range r.plan.Shards {
 		s.ReadBytes += shard.Size
 	}
+	s.ResultBytes = r.parts[r.whole()]
 	for p, size := range r.parts {
 		if p.Mapped() {
 			s.MapBytes += size

@@ -265,6 +265,8 @@ func (c *Coordinator) metrics() *prometheus.Registry {
 	gauge("reduce_read_bytes", "Size of the input in the last completed run.", func(t told) float64 { return float64(t.recent.ReadBytes) })
 	gauge("reduce_map_bytes", "Size of all mapped results in the last completed run.", func(t told) float64 { return float64(t.recent.MapBytes) })
 	gauge("reduce_merge_bytes", "Size of all merged results in the last completed run.", func(t told) float64 { return float64(t.recent.MergeBytes) })
+	gauge("reduce_result_bytes", "Size of the result of the last completed run.",
+		func(t told) float64 { return float64(t.recent.ResultBytes) })
 	gauge("reduce_seconds", "Duration of the last completed run.", func(t told) float64 { return t.recent.Seconds })
 	registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "reduce_parts_there", Help: "Stored partial results of the current run; 0 if there is none."}, func() float64 {
 		c.mu.Lock()

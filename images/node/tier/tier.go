@@ -47,6 +47,7 @@ type Server struct {
 	registry        *prometheus.Registry
 	requests, tries *prometheus.CounterVec
 	vain            prometheus.Counter
+	incomplete      prometheus.Counter
 	duration        prometheus.Histogram
 	load            load
 }
@@ -65,7 +66,10 @@ func New(o Options) (*Server, error) {
 	}
 	waiting := prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "tier_waiting", Help: "Requests that wait for a worker."},
 		func() float64 { return float64(s.waiting.Load()) })
-	s.registry.MustRegister(s.requests, s.tries, s.vain, s.duration, waiting)
+	s.incomplete = prometheus.NewCounter(prometheus.CounterOpts{
+		Name: "tier_incomplete_total", Help: "Successful responses that lack the result of a call.",
+	})
+	s.registry.MustRegister(s.requests, s.tries, s.vain, s.incomplete, s.duration, waiting)
 	s.load = newLoad(s.registry)
 	if s.tracer = newTracer(o.Name, o.Config.Tracing); s.tracer != nil {
 		s.registry.MustRegister(s.tracer.sent)
@@ -127,6 +131,9 @@ func (s *Server) answer(w http.ResponseWriter, r *http.Request) {
 	if err != nil {
 		http.Error(w, s.options.Name+": "+err.Error(), code)
 		return
+	}
+	if len(missing) > 0 {
+		s.incomplete.Inc()
 	}
 	text := s.options.Name + ": ok"
 	for _, part := range missing {

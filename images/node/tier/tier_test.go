@@ -115,6 +115,8 @@ func TestASlowOptionalPartBlocksTheServiceUnlessItsCallsAreLimited(t *testing.T)
 			require.NoError(t, response.Body.Close())
 			require.Equal(t, http.StatusOK, response.StatusCode)
 			require.Equal(t, "127.0.0.1", response.Header.Get("X-Missing"))
+			_, metrics := get(t, url+"/metrics")
+			require.Contains(t, metrics, "\ntier_incomplete_total 1\n")
 			cancel()
 		}
 		<-left

@@ -32,6 +32,7 @@ METRIC_TYPES = {
     "tier_requests_total": "counter",
     "tier_calls_total": "counter",
     "tier_vain_total": "counter",
+    "tier_incomplete_total": "counter",
     "tier_worked_total": "counter",
     "tier_request_seconds": "summary",
     "tier_waiting": "gauge",
@@ -123,8 +124,8 @@ class Service:
         self._guard = Guard()
         self._next_report = 0.0
 
-        for series in "tier_waiting", "tier_vain_total", "tier_request_seconds_sum", "tier_request_seconds_count":
-            self.metrics.add(series, 0)
+        for series in "waiting", "vain_total", "incomplete_total", "request_seconds_sum", "request_seconds_count":
+            self.metrics.add(f"tier_{series}", 0)
         for caller in "waits", "left":
             self.metrics.add(f'tier_worked_total{{caller="{caller}"}}', 0)
 
@@ -132,6 +133,7 @@ class Service:
         arrived, rejected = time.monotonic(), False
         try:
             missing = self._run(headers, caller, arrived)
+            self.metrics.add("tier_incomplete_total", bool(missing))
             text = "ok" + "".join(f", {host}: missing" for host in missing)
             response = Response(200, text, {"X-Missing": ", ".join(missing) or "nothing"})
         except Failure as failure:

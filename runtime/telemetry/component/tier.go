@@ -16,8 +16,14 @@ func (t tier) Read(ctx context.Context, dial Dialer, target Target) (Reading, er
 		return Reading{}, fmt.Errorf("tier: %w", err)
 	}
 	return Reading{
-		Counters: map[string]float64{"requests": all.Counters["tier_requests_total"], "calls": all.Counters["tier_calls_total"], "in_vain": all.Counters["tier_vain_total"],
-			"request_seconds_sum": all.Counters["tier_request_seconds_sum"], "request_seconds_count": all.Counters["tier_request_seconds_count"]},
+		Counters: map[string]float64{
+			"requests":              all.Counters["tier_requests_total"],
+			"calls":                 all.Counters["tier_calls_total"],
+			"in_vain":               all.Counters["tier_vain_total"],
+			"incomplete":            all.Counters["tier_incomplete_total"],
+			"request_seconds_sum":   all.Counters["tier_request_seconds_sum"],
+			"request_seconds_count": all.Counters["tier_request_seconds_count"],
+		},
 		Gauges: map[string]float64{"in_queue": all.Gauges["tier_waiting"]},
 		Series: all.Series,
 	}, nil
