@@ -2,17 +2,11 @@ package supply
 
 import (
 	"bytes"
-	"errors"
 	"io/fs"
 	"path"
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/moby/patternmatcher"
-	"github.com/moby/patternmatcher/ignorefile"
-
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 )
 
 // buildContext is a folder as a build sees it: without ignored files, and with at most one additional file.
@@ -71,34 +65,3 @@ type openExtra struct {
 
 func (o *openExtra) Stat() (fs.FileInfo, error) { return o.extra, nil }
 func (o *openExtra) Close() error               { return nil }
-
-// ignoring leaves out the files in the folder's .dockerignore. Like Docker, it always includes the Dockerfile and
-// .dockerignore.
-func ignoring(folder fs.FS, dockerfile string) (keep func(string, bool) bool, err error) {
-	text, err := userfile.ReadIn(folder, dockerfile+".dockerignore", userfile.Compose)
-	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrInvalid) { // ErrInvalid: the Dockerfile is in another folder
-		text, err = userfile.ReadIn(folder, ".dockerignore", userfile.Compose)
-	}
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	patterns, err := ignorefile.ReadAll(bytes.NewReader(text))
-	if err != nil {
-		return nil, err
-	}
-	matcher, err := patternmatcher.New(patterns)
-	if err != nil {
-		return nil, err
-	}
-	return func(name string, dir bool) bool {
-		if name == dockerfile || name == ".dockerignore" || strings.HasPrefix(dockerfile, name+"/") {
-			return true
-		}
-		ignored, err := matcher.MatchesOrParentMatches(name)
-		// A later pattern may include a file below an ignored folder again.
-		return err != nil || !ignored || dir && matcher.Exclusions()
-	}, nil
-}
