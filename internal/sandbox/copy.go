@@ -13,15 +13,32 @@ import (
 // CopyFolder copies a folder of any size, without its Git repository and the files that the user may not read.
 func CopyFolder(ctx context.Context, from, to string) error {
 	isRepository := func(path string) bool { return filepath.Base(path) == ".git" }
-	if _, err := copyTree(ctx, resolved(from), to, isRepository); err != nil {
+	if _, err := copyTree(ctx, resolved(from), to, editable, isRepository); err != nil {
 		return fmt.Errorf("copy %s: %w", from, err)
 	}
 	return nil
 }
 
+// CopyAsIs copies a file, a symbolic link or a folder as a mount is copied: a file that is read-only stays so. It
+// leaves out the files that the user may not read.
+func CopyAsIs(ctx context.Context, from, to string) error {
+	if _, err := copyTree(ctx, from, to, readable, func(string) bool { return false }); err != nil {
+		return fmt.Errorf("copy %s: %w", from, err)
+	}
+	return nil
+}
+
+// The permissions that the owner of a copied file gets in any case.
+const (
+	readable fs.FileMode = 0o400
+	editable fs.FileMode = 0o600
+)
+
 // copyTree copies a file or a folder with its modes, its symbolic links and, if it may, its owners. It leaves out
 // sockets, pipes and devices, and returns the paths that it may not read. A missing original is no error.
-func copyTree(ctx context.Context, from, to string, omit func(path string) bool) (unreadable []string, err error) {
+func copyTree(ctx context.Context, from, to string, atLeast fs.FileMode, omit func(path string) bool) (
+	unreadable []string, err error,
+) {
 	if err := os.MkdirAll(filepath.Dir(to), 0o755); err != nil {
 		return nil, err
 	}
@@ -34,7 +51,7 @@ func copyTree(ctx context.Context, from, to string, omit func(path string) bool)
 			return skip(entry)
 		}
 		if err == nil {
-			err = copyEntry(ctx, path, filepath.Join(to, path[len(from):]), entry)
+			err = copyEntry(ctx, path, filepath.Join(to, path[len(from):]), atLeast, entry)
 		}
 
 		switch {
@@ -55,16 +72,15 @@ func skip(entry fs.DirEntry) error {
 	return nil
 }
 
-func copyEntry(ctx context.Context, from, to string, entry fs.DirEntry) error {
+func copyEntry(ctx context.Context, from, to string, atLeast fs.FileMode, entry fs.DirEntry) error {
 	info, err := entry.Info()
 	if err != nil {
 		return err
 	}
 
-	mode := info.Mode() | 0o600
+	mode := info.Mode() | atLeast
 	switch {
 	case mode.IsDir():
-		mode |= 0o700
 		err = os.MkdirAll(to, 0o700)
 	case mode.IsRegular():
 		err = copyFile(ctx, from, to)
@@ -77,8 +93,17 @@ func copyEntry(ctx context.Context, from, to string, entry fs.DirEntry) error {
 		return err
 	}
 
-	copyOwner(info, to)
-	return errors.Join(os.Chmod(to, mode), os.Chtimes(to, info.ModTime(), info.ModTime()))
+	return errors.Join(SetAccess(to, info, mode), os.Chtimes(to, info.ModTime(), info.ModTime()))
+}
+
+// SetAccess gives a copy a mode and, if it may, the owner of its original. The owner can always empty a folder.
+func SetAccess(path string, original fs.FileInfo, mode fs.FileMode) error {
+	if original.IsDir() {
+		mode |= 0o700
+	}
+
+	copyOwner(original, path)
+	return os.Chmod(path, mode)
 }
 
 func copyLink(from, to string) error {

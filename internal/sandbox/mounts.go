@@ -120,7 +120,7 @@ func (s Sandbox) CopyMounts(ctx context.Context, project *types.Project) (unread
 			continue
 		}
 
-		skipped, err := copyTree(ctx, original, m.Source, s.isMarked)
+		skipped, err := copyTree(ctx, original, m.Source, readable, s.isMarked)
 		if err == nil {
 			err = os.MkdirAll(s.Path(copiedFolder), 0o700)
 		}

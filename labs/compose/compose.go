@@ -95,7 +95,7 @@ type Loaded struct {
 	Notes []string
 	// Warnings are about keys and values that are accepted without effect.
 	Warnings mark.Problems
-	// Files are the absolute paths of the files on disk that were read.
+	// Files are the absolute paths of the files on disk that were read, and of the optional ones that are missing.
 	Files []string
 }
 

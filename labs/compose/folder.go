@@ -21,7 +21,7 @@ type folder struct {
 	replace  map[string]string // by slash-separated path inside the folder
 	replaced map[string]bool   // those of them whose replacement has taken effect
 	supplied map[string][]byte // by the same kind of path
-	opened   []string          // absolute paths of the files that were read from the disk
+	opened   []string          // absolute paths of the files on disk that were read, or looked for
 }
 
 func newFolder(in Input, trust bool) (*folder, error) {
@@ -107,6 +107,9 @@ func (f *folder) exists(name string) bool {
 // compose-go or never end, such as pipes and devices.
 func (f *folder) optional(name string) ([]byte, error) {
 	if !f.exists(name) {
+		if f.fsys == nil {
+			f.opened = append(f.opened, f.absolute(name))
+		}
 		return nil, nil // whatever needs the file reports that it is missing
 	}
 	return f.readFromDisk(name)

@@ -107,7 +107,7 @@ func runDeclared(ctx context.Context, ws *workspace.Workspace, o Options, lab *l
 	err = ws.InSandbox(ctx, func(ws *workspace.Workspace) error {
 		up, err := ws.Ensure(ctx, o.request(o.Ref))
 		if err != nil {
-			return err
+			return notStarted(ctx, ws, up, "a copy of "+lab.Slug, err)
 		}
 
 		progress := ws.Progress()

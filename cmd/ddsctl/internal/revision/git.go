@@ -50,3 +50,9 @@ func (c call) run(ctx context.Context, args ...string) (string, error) {
 func git(ctx context.Context, dir string, args ...string) (string, error) {
 	return call{dir: dir}.run(ctx, args...)
 }
+
+// list returns the items of a command's output, each of which ends with a NUL.
+func (c call) list(ctx context.Context, args ...string) ([]string, error) {
+	out, err := c.run(ctx, args...)
+	return strings.FieldsFunc(out, func(r rune) bool { return r == 0 }), err
+}
