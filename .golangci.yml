@@ -31,7 +31,7 @@ linters:
       rules:
         shared-code-imports-no-layer:
           list-mode: lax
-          files: ["${config-path}/internal/**", "!${config-path}/internal/judge/**", "!${config-path}/internal/explore/**", "!${config-path}/internal/class/**", "!${config-path}/internal/series/**", "!${config-path}/internal/namecheck/**", "!${config-path}/internal/answer/**", "!${config-path}/internal/trylist/**", "!${config-path}/internal/owner/**", "!${config-path}/internal/userdata/**"]
+          files: ["${config-path}/internal/**", "!${config-path}/internal/judge/**", "!${config-path}/internal/explore/**", "!${config-path}/internal/class/**", "!${config-path}/internal/series/**", "!${config-path}/internal/namecheck/**", "!${config-path}/internal/answer/**", "!${config-path}/internal/trylist/**", "!${config-path}/internal/implied/**", "!${config-path}/internal/owner/**", "!${config-path}/internal/userdata/**"]
           allow: [github.com/ddsctl/ddsctl/internal]
           deny:
             - { pkg: github.com/ddsctl/ddsctl, desc: "internal is below every layer" }
@@ -61,7 +61,7 @@ linters:
             - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "runtime is below cmd" }
         labs-import-nothing-above:
           list-mode: lax
-          files: ["${config-path}/labs/**", "${config-path}/internal/series/**", "${config-path}/internal/namecheck/**", "${config-path}/internal/answer/**", "${config-path}/internal/trylist/**"] # series, namecheck, answer and trylist are in the layer of labs
+          files: ["${config-path}/labs/**", "${config-path}/internal/series/**", "${config-path}/internal/namecheck/**", "${config-path}/internal/answer/**", "${config-path}/internal/trylist/**", "${config-path}/internal/implied/**"] # series, namecheck, answer, trylist and implied are in the layer of labs
           deny:
             - { pkg: github.com/ddsctl/ddsctl/scenarios, desc: "labs is below scenarios" }
             - { pkg: github.com/ddsctl/ddsctl/tui, desc: "labs is below tui" }

@@ -16,6 +16,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/implied"
 	"github.com/ddsctl/ddsctl/labs/compose"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/mark"
@@ -232,6 +233,10 @@ func (p location) formatAlone() (*format.Lab, error) {
 	if err != nil {
 		return nil, hint.Wrap(err,
 			"docs/authors/lab-format.md explains the keys; with `ddsctl lab schema`, an editor can complete them")
+	}
+
+	for i := range lab.Experiments {
+		implied.Supply(&lab.Experiments[i])
 	}
 	return lab, nil
 }

@@ -115,11 +115,11 @@ func worse(a, b Level) Level {
 
 // Limits for recognizing an effect. Smaller differences happen without a fault, too.
 const (
-	minFailed   = 0.02 // more failed requests than at rest
-	nearlyAll   = 0.9  // failed requests in an outage
-	slowFactor  = 2    // percentile compared with the one at rest
-	slowSeconds = 0.02 // and this much more
-	parts       = 3    // equal parts of a fault's duration
+	minFailed   = impact.MinShare // more failed requests than at rest
+	nearlyAll   = 0.9             // failed requests in an outage
+	slowFactor  = 2               // percentile compared with the one at rest
+	slowSeconds = 0.02            // and this much more
+	parts       = 3               // equal parts of a fault's duration
 )
 
 var noticeable = impact.Limits{Share: minFailed, Delay: slowSeconds * 1000 * time.Millisecond}

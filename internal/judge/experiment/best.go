@@ -16,7 +16,7 @@ func (t Table) Best() (best []string) {
 	}
 
 	for _, trial := range ranked {
-		beats := func(other Trial) bool { return Weigh(t.Experiment, trial, other).Beats() }
+		beats := func(other Trial) bool { return Rank(t.Experiment, t.Control(), other, trial).Standing == Beats }
 		if !slices.ContainsFunc(ranked, beats) {
 			best = append(best, trial.Row())
 		}

@@ -11,7 +11,7 @@ func TestTheBestRowsAreThoseThatNoOtherBeats(t *testing.T) {
 	assert.Empty(t, table.Best(), "there is nothing to compare")
 
 	table = table.With(priced("eject dead shards", 2, 0.19))
-	assert.Equal(t, []string{"a fixed ring", "eject dead shards"}, table.Best())
+	assert.Equal(t, []string{"eject dead shards"}, table.Best())
 
 	table = table.With(priced("cheap", 150, 0)).With(priced("dear", 2, 0.6)).With(measured(ejection(), "unpriced", 0))
 	assert.Equal(t, []string{"eject dead shards", "cheap"}, table.Best())

@@ -50,9 +50,9 @@ func (c Change) Cost() format.Cost {
 	return format.CostSame
 }
 
-// changeOf compares two results for an experiment's figure. If they are a part of a whole, it does not matter which
+// Compare compares two results for an experiment's figure. If they are a part of a whole, it does not matter which
 // part an author has named: either one can show that the change is no chance, and the bad one gives its size.
-func changeOf(e format.Experiment, from, to Result) Change {
+func Compare(e format.Experiment, from, to Result) Change {
 	fromRest, toRest, isPart := restsOf(e, from, to)
 	switch {
 	case !isPart:

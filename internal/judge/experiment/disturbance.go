@@ -3,14 +3,19 @@ package experiment
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/judge/impact"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
+
+// maxLoadChange is the part of the larger number of requests by which two loads may differ.
+const maxLoadChange = 0.2
 
 // disturbance returns what has happened during a trial besides its failure, or "" if nothing has.
 func disturbance(e format.Experiment, t Trial) string {
@@ -134,4 +139,25 @@ func stateOf(s telemetry.Snapshot) string {
 
 	slices.Sort(words)
 	return strings.Join(words, "; ")
+}
+
+// otherLoad describes how the users of two trials have sent different numbers of requests, or returns "".
+func otherLoad(control, t Trial) string {
+	if control.Spared != t.Spared || control.Service == nil || t.Service == nil { // the load may be the failure
+		return ""
+	}
+
+	sent := func(s *Service) (requests float64) {
+		for _, u := range s.Users {
+			if u.Paced {
+				requests += float64(u.Requests)
+			}
+		}
+		return requests
+	}
+	usual, own := sent(control.Service), sent(t.Service)
+	if math.Abs(own-usual) <= maxLoadChange*max(own, usual) || !impact.CountsDiffer(own, usual, 1) {
+		return ""
+	}
+	return fmt.Sprintf("users sent %.0f requests instead of %.0f", own, usual)
 }

@@ -2,7 +2,7 @@
 //
 // A trial is one failure against one design. Each trial of an experiment starts from the same state, and is measured
 // for the same time, with the code that measures verdicts. A Table compares each trial with that of the control: in the
-// experiment's figure, in its price, and in guardrails that nobody declares.
+// experiment's figure, in its price, in what it says must remain true, and in guardrails.
 package experiment
 
 import (
@@ -85,6 +85,8 @@ type Trial struct {
 	Faults []string `json:"faults,omitempty"`
 	// Printed is the number that the experiment's command has printed.
 	Printed *float64 `json:"printed,omitempty"`
+	// Growing is true if the command has printed "at least" before the number.
+	Growing bool `json:"growing,omitempty"`
 	// Counts is the figure as it was shown while the trial ran.
 	Counts []Count `json:"counts,omitempty"`
 	// Replies are some responses of each workload that reads over HTTP.
@@ -93,6 +95,8 @@ type Trial struct {
 	Pricing *Pricing `json:"pricing,omitempty"`
 	Result
 
+	// Healthy is a trial of the same design without the failure, or nil. Its harms count as this trial's.
+	Healthy *Trial `json:"-"`
 	// Wait is what the trial is waiting for, or nil. Repeats is how often it has been started again.
 	Wait    *Wait `json:"-"`
 	Repeats int   `json:"-"`
@@ -110,6 +114,7 @@ type Pricing struct {
 	To      time.Time `json:"to,omitzero"`
 	Faults  []string  `json:"faults,omitempty"`
 	Printed *float64  `json:"printed,omitempty"`
+	Growing bool      `json:"growing,omitempty"`
 	// Problem is why a step or the command has failed, or "".
 	Problem string `json:"problem,omitempty"`
 }
@@ -123,6 +128,8 @@ type Count struct {
 // Result is what a trial has measured.
 type Result struct {
 	Value float64 `json:"value"`
+	// AtLeast is true if the value was still growing when the measurement ended.
+	AtLeast bool `json:"at_least,omitempty"`
 	// Noise is how far chance can have moved the value.
 	Noise float64 `json:"noise"`
 	// Requests is the number of requests that were due in the window, of which Failed have failed.
@@ -136,6 +143,8 @@ type Result struct {
 	// Onset is what they have got from the first step until the window. It is nil if there is no such time, or if the
 	// failure was in place already.
 	Onset *Service `json:"onset,omitempty"`
+	// Checks are the results for the experiment's requirements, followed by those of its price.
+	Checks []Check `json:"checks,omitempty"`
 	// Price is the result for the experiment's price, or nil. It has a Service if it comes from a second phase.
 	Price *Result `json:"price,omitempty"`
 }
@@ -148,6 +157,15 @@ func (t Trial) Valid() bool { return t.Done() && t.Problem == "" }
 
 // WasBusy reports whether a figure is missing because the machine was busy.
 func (t Trial) WasBusy() bool { return t.Problem == load.Mark || t.priceProblem() == load.Mark }
+
+func (t Trial) hasPrice() bool { return t.priceProblem() == "" }
+
+func (t Trial) priceProblem() string {
+	if t.Price == nil {
+		return "it was not measured"
+	}
+	return t.Price.Problem
+}
 
 // Row returns the name of the trial's row. A design that the user has scaled gets one of its own.
 func (t Trial) Row() string {

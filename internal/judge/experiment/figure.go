@@ -16,6 +16,7 @@ func PriceOf(e format.Experiment) format.Experiment {
 	price := format.Experiment{
 		Steps: e.Steps, Settle: e.Settle, Window: cmp.Or(p.Window, e.Window),
 		Figure: p.Figure, Value: p.Value, Command: p.Command, Unit: p.Unit, Better: p.Better, Noise: p.Noise,
+		Regular: p.Regular,
 	}
 	if hasSecondPhase(e) {
 		price.Steps, price.Settle = p.Steps, p.Settle
@@ -52,6 +53,30 @@ func unitOf(e format.Experiment) string {
 
 // Text returns a value of an experiment's figure with its unit.
 func Text(e format.Experiment, value float64) string { return figure.WithUnit(value, unitOf(e)) }
+
+// atLeast stands before a figure that was still growing.
+const atLeast = "at least "
+
+// Text returns the value of a result for an experiment's figure, as a row shows it.
+func (r Result) Text(e format.Experiment) string {
+	if r.AtLeast {
+		return atLeast + Text(e, r.Value)
+	}
+	return Text(e, r.Value)
+}
+
+// Figures describes a trial's figures beside the control's.
+func Figures(e format.Experiment, control, t Trial) string {
+	describe := func(e format.Experiment, title string, control, own Result) string {
+		return title + ": " + own.Text(e) + " against the control's " + control.Text(e)
+	}
+
+	text := describe(e, Title(e), control.Result, t.Result)
+	if e.Price != nil && control.hasPrice() && t.hasPrice() {
+		text += "; " + describe(PriceOf(e), e.Price.Figure, *control.Price, *t.Price)
+	}
+	return text
+}
 
 // Title returns the name of the figure, with the time that it covers.
 func Title(e format.Experiment) string {

@@ -121,7 +121,7 @@ func TestADesignThatFailsEveryRequestIsWorseAlthoughItsFigureIsMissing(t *testin
 
 func TestResponsesMustKeepTheirContent(t *testing.T) {
 	e := format.Experiment{Value: "p99"}
-	serving := func(seconds float64, page string) Trial {
+	responding := func(seconds float64, page string) Trial {
 		t := measured(e, "", seconds)
 		t.Replies = map[string][]reply.Reply{}
 		for i := range 10 {
@@ -140,14 +140,15 @@ func TestResponsesMustKeepTheirContent(t *testing.T) {
 
 		product + ", and we recommend several others, which are on sale today only": `^better$`,
 	} {
-		assert.Regexp(t, want, Weigh(e, serving(0.5, page), serving(0.001, body)).String())
+		assert.Regexp(t, want, Weigh(e, responding(0.5, page), responding(0.001, body)).String())
 	}
 }
 
-func TestAServerThatGetsNoWorkIsAHarmUnlessThatIsThePrice(t *testing.T) {
+func TestAServerThatGetsNoWorkIsAHarmUnlessTheLabAllowsIt(t *testing.T) {
 	plain := format.Experiment{Value: "failed"}
 	priced := plain
 	priced.Price = &format.Price{Value: "share{by=v2}", Better: "higher"}
+	priced.May = &format.Permissions{Bypass: []string{"v2"}}
 
 	trial := func(failed, share float64, v2 work.Done) Trial {
 		t := measured(plain, "", failed)
@@ -180,6 +181,7 @@ func TestAServiceMayRefuseWhatExceedsItsCapacity(t *testing.T) {
 
 func TestAHealthCheckMayFailInItsDatabaseButMustReachIt(t *testing.T) {
 	e := format.Experiment{Value: "status{workload=probe,code=2xx}"}
+	e.May = &format.Permissions{Fail: []string{"probe"}}
 	trial := func(passing float64, database work.Done) Trial {
 		t := measured(e, "", passing)
 		database.Services = []string{"database"}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
+	"github.com/ddsctl/ddsctl/internal/judge/subject"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -19,6 +20,9 @@ const (
 	latencyNoise = 0.003
 	// fractionNoise is the noise of a fraction whose number of cases is unknown.
 	fractionNoise = 0.03
+	// minMeasured is the number of responses from which a percentile means something. A median needs minForMedian.
+	minMeasured  = 10
+	minForMedian = 3
 )
 
 // Judge returns the result of a trial that has run to its end. It only reads the trial, so it works on recordings.
@@ -32,11 +36,16 @@ func Judge(e format.Experiment, t Trial) Result {
 	if r.Service == nil {
 		return r
 	}
+
+	r.Checks = checksOf(e.Must, first)
 	if hasOnset(e, first) {
 		r.Onset = serviceIn(first.between(t.Began, t.From))
 	}
 	if e.Price != nil && t.Pricing != nil {
 		r.Price = new(judgePrice(e, t))
+		if r.Price.Service != nil {
+			r.Checks = append(r.Checks, checksOf(e.Price.Must, t.pricing())...)
+		}
 	}
 	return r
 }
@@ -52,18 +61,23 @@ func hasOnset(e format.Experiment, t Trial) bool {
 }
 
 func judgePrice(e format.Experiment, t Trial) Result {
-	p := t.Pricing
-	if p.Problem != "" {
-		return Result{Problem: p.Problem}
+	if t.Pricing.Problem != "" {
+		return Result{Problem: t.Pricing.Problem}
 	}
 
-	r := judgePhase(PriceOf(e), Trial{
-		Began: p.Began, From: p.From, To: p.To, Faults: p.Faults, Printed: p.Printed, Seen: t.Seen,
-	})
+	r := judgePhase(PriceOf(e), t.pricing())
 	if !hasSecondPhase(e) {
 		r.Service = nil
 	}
 	return r
+}
+
+// pricing returns the measurement of the price as a trial of its own.
+func (t Trial) pricing() Trial {
+	p := t.Pricing
+	return Trial{
+		Began: p.Began, From: p.From, To: p.To, Faults: p.Faults, Printed: p.Printed, Growing: p.Growing, Seen: t.Seen,
+	}
 }
 
 // judgePhase returns the figure of an experiment, and what users have got in its window.
@@ -80,9 +94,10 @@ func judgePhase(e format.Experiment, t Trial) Result {
 	value, err := expect.CompileValue(e.Value)
 	measured := t.Printed != nil
 	if measured {
-		r.Value = *t.Printed
+		r.Value, r.AtLeast = *t.Printed, t.Growing
 	} else if err == nil {
 		r.Value, measured = value.Measure(window)
+		r.AtLeast = subjectOf(e).Peak && isRising(value, window)
 	}
 
 	switch {
@@ -92,16 +107,53 @@ func judgePhase(e format.Experiment, t Trial) Result {
 		r.Problem = "nothing was measured"
 	case r.Requests == 0 && isOfRequests(e):
 		r.Problem = "no requests were sent"
+	case hasFewResponses(subjectOf(e), window):
+		r.Problem = "too few responses for " + e.Value
 	default:
 		r.Noise = noise(e, r, load.Of(period.Until(window.Snapshots, t.To)).Delay(load.Latency))
 	}
 	return r
 }
 
-// noise returns how far chance can move a value. Counts are taken to be of random arrivals. delay is the number of
-// seconds that a busy machine can have added to a latency.
+// isRising reports whether a value has risen in each of the last two seconds of a period.
+func isRising(value expect.Value, run expect.Run) bool {
+	var last [3]float64
+	for i := range last {
+		var measured bool
+		if last[i], measured = value.Measure(run); !measured {
+			return false
+		}
+		run.End = run.End.Add(-time.Second)
+	}
+	return last[0] > last[1] && last[1] > last[2]
+}
+
+// hasFewResponses reports whether a figure is a percentile of so few latencies that it means nothing.
+func hasFewResponses(figure subject.Subject, run expect.Run) bool {
+	if figure.Percentile == 0 {
+		return false
+	}
+
+	timed := timedIn(run, figure.Workload)
+	var responses uint64
+	for _, t := range timed {
+		responses += t.Latency.Count
+	}
+	if figure.Percentile == 0.5 {
+		return timed != nil && responses < minForMedian
+	}
+	return timed != nil && responses < minMeasured
+}
+
+// noise returns how far chance can move a value. Counts are of random arrivals, unless they are declared as regular.
+// delay is the number of seconds that a busy machine can have added to a latency.
 func noise(e format.Experiment, r Result, delay float64) float64 {
-	ofCount := func(perUnit float64) float64 { return deviations * math.Sqrt(math.Abs(r.Value)*perUnit) / perUnit }
+	ofCount := func(perUnit float64) float64 {
+		if e.Regular { // one event may fall on either side of the window's edge
+			return 1 / perUnit
+		}
+		return deviations * math.Sqrt(math.Abs(r.Value)*perUnit) / perUnit
+	}
 
 	switch unit := unitOf(e); {
 	case e.Noise > 0:
@@ -132,6 +184,11 @@ func Basis(e format.Experiment, t Trial) (basis []telemetry.Snapshot) {
 		for _, text := range figures {
 			if value, err := expect.CompileValue(text); err == nil {
 				read = append(read, value.Reduce(s).Links...)
+			}
+		}
+		for _, r := range requirementsOf(e) {
+			if expectation, err := expect.Compile(r.Expect); err == nil {
+				read = append(read, expectation.Reduce(s).Links...)
 			}
 		}
 

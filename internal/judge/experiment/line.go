@@ -50,40 +50,53 @@ var changeInks = map[Change]cell.Ink{Better: cell.Good, Worse: cell.Bad}
 
 func (row Row) drawn(e format.Experiment, isControl bool, now time.Time) card.Row {
 	line, trial, v := card.Row{Label: row.Label, Ink: cell.Dim}, row.Trial, row.Verdict
-	show := func(value float64) { line.Value, line.Text = value, Text(e, value) }
 	if e.Price != nil {
 		line.Price = &card.Price{Gain: Title(e), Name: PriceHeading(*e.Price)}
 	}
 
+	line.Remark, line.Detail = row.Words(isControl)
 	switch {
 	case trial == nil:
-		line.Remark = "not tried yet"
 		return line
 	case !trial.Done():
 		line.Remark, line.Ink = trial.Progress(now), cell.Accent
 		if n := len(trial.Counts); n > 0 {
-			show(trial.Counts[n-1].Value)
+			line.Value, line.Text = trial.Counts[n-1].Value, Text(e, trial.Counts[n-1].Value)
 		}
 		return line
 	case trial.Problem != "" && v.Outcome == Unknown:
-		line.Remark, line.Ink = "no result: "+trial.Problem, cell.Warn
+		line.Ink = cell.Warn
 		return line
-	case isControl:
-		line.Remark, line.Ink = "the control", cell.First
-	case v.Outcome == Unknown && v.Why == "": // there is no control yet
+	case v.Outcome == Unknown && v.Why == "": // it is the control, or there is none yet
 		line.Ink = cell.First
 	default:
-		line.Remark, line.Detail = row.words()
 		line.Ink = cmp.Or(outcomeInks[v.Outcome], cell.Warn)
 	}
 
 	if trial.Valid() {
-		show(trial.Value)
+		line.Value, line.Text = trial.Value, trial.Text(e)
 	}
 	if line.Price != nil && trial.Valid() {
 		row.drawPrice(PriceOf(e), &line)
 	}
 	return line
+}
+
+// Words returns what a row says in every output. It says nothing while there is nothing to compare.
+func (row Row) Words(isControl bool) (words, detail string) {
+	switch trial, v := row.Trial, row.Verdict; {
+	case trial == nil:
+		return "not tried yet", ""
+	case !trial.Done():
+		return "", ""
+	case trial.Problem != "" && v.Outcome == Unknown:
+		return "no result: " + trial.Problem, ""
+	case isControl:
+		return "the control", ""
+	case v.Outcome == Unknown && v.Why == "":
+		return "", ""
+	}
+	return row.words()
 }
 
 // words returns the verdict of a row, and what it rests on. An edit also says how it compares with the design that it
@@ -104,7 +117,7 @@ func (row Row) drawPrice(price format.Experiment, line *card.Row) {
 	p := line.Price
 	p.Text, p.Ink, p.GainInk = "?", line.Ink, line.Ink
 	if row.Trial.hasPrice() {
-		p.Value, p.Text = row.Trial.Price.Value, Text(price, row.Trial.Price.Value)
+		p.Value, p.Text = row.Trial.Price.Value, row.Trial.Price.Text(price)
 	}
 
 	if v := row.Verdict; v.Outcome == TradeOff {

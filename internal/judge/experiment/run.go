@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -115,7 +116,7 @@ func (r *run) measure(ctx context.Context, left string) error {
 	if err != nil {
 		return err
 	}
-	r.update(func(t *Trial) { t.Printed = printed })
+	r.update(func(t *Trial) { t.Printed, t.Growing = printed.number, printed.isGrowing })
 
 	if hasSecondPhase(r.Experiment) {
 		r.readResponses(ctx)
@@ -131,11 +132,11 @@ func (r *run) measure(ctx context.Context, left string) error {
 // command prints. It calls watch once the window is known, and the result of that at the end.
 func (r *run) playPhase(ctx context.Context, e format.Experiment, steps []format.Step,
 	watch func(from, to time.Time) (stop func()),
-) (printed *float64, err error) {
+) (printout, error) {
 	seen := r.steps.Seen
 	if e.Settle > 0 {
 		if err := r.carryOut(ctx, steps); err != nil {
-			return nil, err
+			return printout{}, err
 		}
 		steps = nil
 	}
@@ -144,14 +145,14 @@ func (r *run) playPhase(ctx context.Context, e format.Experiment, steps []format
 	to := from.Add(Window(e))
 	defer watch(from, to)()
 	if err := r.carryOut(ctx, steps); err != nil {
-		return nil, err
+		return printout{}, err
 	}
 	if seen.Now().After(to) {
-		return nil, errors.New("the failure's steps took longer than the measurement")
+		return printout{}, errors.New("the failure's steps took longer than the measurement")
 	}
 
 	if _, err := seen.Settled(ctx, from, to); err != nil {
-		return nil, err
+		return printout{}, err
 	}
 	return r.runCommand(ctx, e.Command)
 }
@@ -162,22 +163,23 @@ func (r *run) measurePrice(ctx context.Context) {
 		return
 	}
 
+	var printed printout
 	var err error
 	p := Pricing{Began: r.trial.Began, From: r.trial.From, To: r.trial.To}
 	report := func() { r.update(func(t *Trial) { t.Pricing = new(p) }) }
 	if price := PriceOf(r.Experiment); hasSecondPhase(r.Experiment) {
 		p = Pricing{Began: r.steps.Seen.Now()}
 		report()
-		p.Printed, err = r.playPhase(ctx, price, price.Steps, func(from, to time.Time) func() {
+		printed, err = r.playPhase(ctx, price, price.Steps, func(from, to time.Time) func() {
 			p.From, p.To = from, to
 			report()
 			return func() {}
 		})
 	} else {
-		p.Printed, err = r.runCommand(ctx, price.Command)
+		printed, err = r.runCommand(ctx, price.Command)
 	}
 
-	p.Faults = r.trial.Faults
+	p.Faults, p.Printed, p.Growing = r.trial.Faults, printed.number, printed.isGrowing
 	if err != nil {
 		p.Problem = err.Error()
 	}
@@ -244,17 +246,23 @@ func (r *run) prepare(ctx context.Context, left string) ([]format.Step, error) {
 	return r.Steps, nil
 }
 
-// goesOn reports whether the failure of the previous trial is still in place, and nothing else. That is as good as a
-// new one if it is only faults and rates, and is measured once it has settled.
+// goesOn reports whether the failure of the previous trial is still in place, and nothing else.
 func (r *run) goesOn(ctx context.Context, left string) bool {
-	if left == "" || !r.Lasts || r.Settle == 0 || r.Needs != nil || r.trial.Spared ||
-		len(r.Designs) == 0 || hasSecondPhase(r.Experiment) || slices.ContainsFunc(r.Steps, isEvent) {
+	if left == "" || !r.canContinue() {
 		return false
 	}
 
 	seen := r.steps.Seen
 	isLeft := func(s telemetry.Snapshot) bool { return stateOf(s) == left }
 	return seen.Await(ctx, seen.Now(), seen.Now().Add(stateTimeout), isLeft) == nil
+}
+
+// canContinue reports whether a failure that is in place is as good as a new one: it is only faults and rates, and is
+// measured once it has settled.
+func (r *run) canContinue() bool {
+	isSteady := r.Lasts && r.Settle > 0 && !slices.ContainsFunc(r.Steps, isEvent)
+	needsHealthyLab := r.Needs != nil || r.trial.Spared || len(r.Designs) == 0
+	return isSteady && !needsHealthyLab && !hasSecondPhase(r.Experiment)
 }
 
 // isEvent reports whether a step does more than change the faults or the rates.
@@ -341,17 +349,29 @@ func (r *run) countInBackground(ctx context.Context, from, to time.Time) (stop f
 	}
 }
 
-// runCommand returns the number that a command prints, or nil if there is no command.
-func (r *run) runCommand(ctx context.Context, c *format.Command) (number *float64, err error) {
+// printout is the figure that a command has printed.
+type printout struct {
+	number    *float64 // nil if there is no command
+	isGrowing bool
+}
+
+// runCommand returns the figure that a command prints. c can be nil.
+func (r *run) runCommand(ctx context.Context, c *format.Command) (p printout, err error) {
 	if c == nil {
-		return number, nil
+		return p, nil
 	}
 
 	command := *c
 	command.Number = &format.Range{}
-	result := check.Judge(command, check.Run(ctx, r.steps.Lab, command))
-	if result.Value == nil {
-		return nil, fmt.Errorf("the command in %s gave no figure: %s", command.Node, result.Why)
+	output := check.Run(ctx, r.steps.Lab, command)
+	if c.Match == "" {
+		output.Text, p.isGrowing = strings.CutPrefix(output.Text, atLeast)
 	}
-	return result.Value, nil
+
+	result := check.Judge(command, output)
+	if result.Value == nil {
+		return printout{}, fmt.Errorf("the command in %s gave no figure: %s", command.Node, result.Why)
+	}
+	p.number = result.Value
+	return p, nil
 }

@@ -1,13 +1,18 @@
 package experiment
 
 import (
+	"cmp"
+	"iter"
+	"math"
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/judge/impact"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/judge/outcome"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/internal/judge/work"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -42,15 +47,74 @@ type Users struct {
 	Waiting [3]int `json:"waiting,omitzero"`
 }
 
-func (u Users) failures() float64 { return float64(u.Unserved) / float64(max(u.Requests, 1)) }
+func (u Users) served() uint64 { return u.Requests - u.Unserved }
 
-// usersOf returns the users of a workload, and false if it has sent nothing.
-func (s *Service) usersOf(workload string) (Users, bool) {
-	at := slices.IndexFunc(s.Users, func(u Users) bool { return u.Workload == workload })
-	if at < 0 {
-		return Users{}, false
+func (u Users) failed() impact.Part {
+	return impact.Part{Count: float64(u.Unserved), Of: float64(u.Requests)}
+}
+
+// missed returns the reads among some requests that find nothing.
+func (u Users) missed(of uint64) impact.Part {
+	return impact.Part{Count: math.Round(u.Misses * float64(of)), Of: float64(of)}
+}
+
+// latencies says how many requests are certainly slow. They are a part of all requests, because failing is no better.
+func (u Users) latencies() impact.Latencies {
+	requests := float64(u.Requests)
+	return impact.Latencies{Requests: requests, Slower: func(seconds float64) (count float64) {
+		for q, percentile := range map[float64]float64{0.5: u.P50, 0.75: u.P75, 0.9: u.P90} {
+			if percentile > seconds {
+				count = max(count, requests-math.Ceil(q*requests)+1)
+			}
+		}
+		return count
+	}}
+}
+
+// yardstick returns the latencies that others are compared with. The typical one is above the median, which jumps by
+// chance if half of the requests are slow.
+func (u Users) yardstick() impact.Latencies {
+	none := func(float64) float64 { return 0 }
+	return impact.Latencies{Requests: float64(u.served()), Typical: u.P75, Tail: u.P99, Slower: none}
+}
+
+// pilesUp reports whether ever more requests are open, also after the window. Later ones will fail, even if all of the
+// window's own have succeeded.
+func (u Users) pilesUp() bool {
+	first, then, last := float64(u.Waiting[0]), float64(u.Waiting[1]), float64(u.Waiting[2])
+	keepsGrowing := first < then && then < last
+	return keepsGrowing && impact.CountsDiffer(last, then, 1) && clearlyMore(last, first)
+}
+
+// beside yields the users of each workload that the control has too, the control's first. Either can be nil.
+func (s *Service) beside(control *Service) iter.Seq2[Users, Users] {
+	return func(yield func(usual, own Users) bool) {
+		if s == nil || control == nil {
+			return
+		}
+
+		for _, u := range s.Users {
+			at := slices.IndexFunc(control.Users, func(usual Users) bool { return usual.Workload == u.Workload })
+			if at >= 0 && !yield(control.Users[at], u) {
+				return
+			}
+		}
 	}
-	return s.Users[at], true
+}
+
+// service returns what users have got in the window. Trials of earlier versions only know the failures of the
+// users whom their figure is about.
+func (t Trial) service(e format.Experiment) *Service {
+	users := Users{Workload: subjectOf(e).Workload, Requests: t.Requests, Unserved: t.Failed}
+	return cmp.Or(t.Service, &Service{Users: []Users{users}})
+}
+
+// secondPhase returns what users have got in the price's own window, or nil.
+func (t Trial) secondPhase() *Service {
+	if t.Price == nil {
+		return nil
+	}
+	return t.Price.Service
 }
 
 // serviceIn measures a period. The Snapshots after its end show how its requests have ended.
@@ -86,16 +150,21 @@ func usersIn(run expect.Run, workload string) Users {
 		u.Misses, _ = misses.Measure(run)
 	}
 
-	span := period.Span{From: run.Start, To: run.End, Loose: true}
-	p, ok := period.Of(run.Snapshots, period.Workloads(workload), span)
-	if !ok {
-		return u
-	}
-	for _, t := range p.Snapshots(p.To.Sub(p.From), &period.Guess{})[0].Traffic {
+	for _, t := range timedIn(run, workload) {
 		u.P50, u.P90, u.P99 = t.Latency.P50, t.Latency.P90, t.Latency.P99
 		u.P75, _ = period.Percentile(t.Histogram, 0.75)
 	}
 	return u
+}
+
+// timedIn returns the latencies of a workload in a period. The name "" selects all workloads.
+func timedIn(run expect.Run, workload string) []telemetry.Traffic {
+	span := period.Span{From: run.Start, To: run.End, Loose: true}
+	p, ok := period.Of(run.Snapshots, period.Workloads(workload), span)
+	if !ok {
+		return nil
+	}
+	return p.Snapshots(p.To.Sub(p.From), &period.Guess{})[0].Traffic
 }
 
 func waiting(s telemetry.Snapshot, workload string) int {

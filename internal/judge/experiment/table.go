@@ -77,10 +77,7 @@ func (t Table) weigh(row *Row, d Design) {
 	row.Verdict = Weigh(e, control, trial)
 
 	if at := t.index(trial.Base); at >= 0 && trial.Base != control.Row() && row.Verdict.Outcome != Unknown {
-		// A harm that both designs do is no reason to lose, but one that defeats the purpose rules out a win.
-		if v := Weigh(e, t.Trials[at], trial); !v.Beats() || !row.Verdict.isGrave() {
-			row.Versus = v.against(trial.Base)
-		}
+		row.Versus = Rank(e, control, trial, t.Trials[at]).Against(trial.Base)
 	}
 
 	if row.Confirmed, _ = Confirms(e, d, control, trial); !row.Confirmed {

@@ -1,12 +1,14 @@
 package experiment
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/ddsctl/ddsctl/internal/implied"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -178,13 +180,14 @@ func TestAnEditIsAlsoComparedWithTheDesignThatItStartedFrom(t *testing.T) {
 	table := Table{Experiment: ejection()}.With(priced("a fixed ring", 328, 0)).With(priced(ours, 60, 0.19))
 
 	for want, edit := range map[string]Trial{
-		"beats":                      priced("edit", 0, 0.19),
-		"level with":                 priced("edit", 55, 0.2),
-		"loses to":                   priced("edit", 60, 0.5),
-		"neither beats nor loses to": priced("edit", 0, 0.5),
+		`beats %q`:      priced("edit", 0, 0.19),
+		`level with %q`: priced("edit", 55, 0.2),
+
+		`loses to %q: empty reads: 50 %% against 19 %%`:                   priced("edit", 60, 0.5),
+		`neither beats nor loses to %q: empty reads: 50 %% against 19 %%`: priced("edit", 0, 0.5),
 	} {
 		edit.Base = ours
-		assert.Equal(t, want+` "`+ours+`"`, table.With(edit).Rows()[2].Versus)
+		assert.Equal(t, fmt.Sprintf(want, ours), table.With(edit).Rows()[2].Versus)
 	}
 }
 
@@ -210,6 +213,7 @@ func TestADesignMustHaveItsDeclaredGainAndPrice(t *testing.T) {
 
 func TestAReleasedExperimentPassesByItsOwnFigure(t *testing.T) {
 	e := format.Experiment{Value: "succeeded", Better: "higher"}
+	implied.Supply(&e)
 	control, fix := measured(e, "a", 3), measured(e, "b", 25)
 	fix.Service, control.Service = &Service{Backlog: 40}, &Service{}
 

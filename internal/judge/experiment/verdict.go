@@ -2,8 +2,8 @@ package experiment
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -18,32 +18,33 @@ const (
 	Improved                  // a figure is clearly better, and nothing is worse
 	TradeOff                  // one thing is clearly better, and another one worse
 	Harmed                    // something is worse, and nothing makes up for it
-	Incomplete                // the gain is there, but the price was not measured
+	Incomplete                // it is not worse, but the price or a requirement was not measured
 )
 
-// Verdict compares a trial with another one, usually the control's.
+// Verdict compares a trial with another one, usually the control's. A worse measurement never gets a better one.
 type Verdict struct {
 	Outcome Outcome
 	// Gain and Price are the changes of the two figures. Price is Same unless HasPrice is true.
 	Gain, Price Change
 	HasPrice    bool
-	// Harms are what the guardrails have found.
+	// Harms are those that the figures do not show, with the grave ones first. Grave is true if any harm is grave.
 	Harms []Harm
-	// Why is the reason for Unknown and Incomplete.
+	Grave bool
+	// Why is what was not measured, or why the trials cannot be compared.
 	Why string
 }
 
 // Weigh compares a trial with the control's.
 func Weigh(e format.Experiment, control, t Trial) Verdict {
-	// A design that fails every request leaves nothing to measure, and is no less harmful for that.
-	leftNothing := t.Done() && t.Problem != "" && t.Service != nil
-	if !control.Valid() || (!t.Valid() && !leftNothing) {
+	// A design that fails every request leaves no figure, and is no less harmful for that.
+	wasWatched := t.Valid() || (t.Done() && t.Service != nil)
+	if !control.Valid() || !wasWatched {
 		return Verdict{Why: cmp.Or(t.Problem, control.Problem)}
 	}
 
-	var v Verdict
+	v := Verdict{Harms: HarmsOf(e, control, t), Why: t.unchecked(e)}
 	if t.Valid() {
-		v.Gain = changeOf(e, control.Result, t.Result)
+		v.Gain = Compare(e, control.Result, t.Result)
 	}
 	if why := otherLoad(control, t); why != "" {
 		return Verdict{Gain: v.Gain, Why: why}
@@ -51,46 +52,51 @@ func Weigh(e format.Experiment, control, t Trial) Verdict {
 
 	v.HasPrice = e.Price != nil && control.hasPrice() && t.hasPrice()
 	if v.HasPrice {
-		v.Price = changeOf(PriceOf(e), *control.Price, *t.Price)
+		v.Price = Compare(PriceOf(e), *control.Price, *t.Price)
+	} else if e.Price != nil {
+		v.Why = cmp.Or(t.priceProblem(), control.priceProblem())
 	}
-	v.Harms = harmsOf(e, control, t, v)
 
-	v.Outcome = v.outcome()
-	switch {
-	case v.Outcome != Harmed && !t.Valid():
+	if v = Decide(v); v.Outcome != Harmed && !t.Valid() {
 		return Verdict{Why: t.Problem}
-	case v.Outcome != Harmed && e.Price != nil && !v.HasPrice:
-		v.Outcome, v.Why = Incomplete, cmp.Or(t.priceProblem(), control.priceProblem())
 	}
 	return v
 }
 
-func (t Trial) hasPrice() bool { return t.priceProblem() == "" }
+// Decide completes a verdict that has its changes, all of its harms, and what was not measured.
+func Decide(v Verdict) Verdict {
+	grave := slices.DeleteFunc(slices.Clone(v.Harms), func(h Harm) bool { return !h.Grave })
+	v.Harms, v.Grave = append(grave, slices.DeleteFunc(slices.Clone(v.Harms), Harm.isGrave)...), len(grave) > 0
+	v.Outcome = v.outcome()
 
-func (t Trial) priceProblem() string {
-	if t.Price == nil {
-		return "it was not measured"
+	// The wording leaves out what a figure shows, unless the reader needs it to understand the outcome.
+	brief := v
+	brief.Harms = slices.DeleteFunc(slices.Clone(v.Harms), func(h Harm) bool {
+		return (h.inGain && v.Gain < Same) || (h.inPrice && v.Price < Same)
+	})
+	if brief.outcome() == v.Outcome {
+		return brief
 	}
-	return t.Price.Problem
+	return v
 }
+
+func (h Harm) isGrave() bool { return h.Grave }
 
 func (v Verdict) outcome() Outcome {
 	gains := v.Gain == Better || v.Price == Better
-	pays := v.Gain == Worse || v.Price == Worse || len(v.Harms) > 0
+	pays := min(v.Gain, v.Price) == Worse || len(v.Harms) > 0
 
 	switch {
-	case v.isGrave(), pays && !gains:
+	case slices.ContainsFunc(v.Harms, Harm.isGrave), pays && !gains:
 		return Harmed
+	case v.Why != "":
+		return Incomplete
 	case pays:
 		return TradeOff
 	case gains:
 		return Improved
 	}
 	return Unchanged
-}
-
-func (v Verdict) isGrave() bool {
-	return slices.ContainsFunc(v.Harms, func(h Harm) bool { return h.Grave })
 }
 
 // Words returns the verdict in a few words, and what it rests on if the figures do not show that.
@@ -103,6 +109,9 @@ func (v Verdict) Words() (words, detail string) {
 	case Unknown:
 		return "not compared", v.Why
 	case Incomplete:
+		if requirement, isUnchecked := strings.CutPrefix(v.Why, notChecked+": "); isUnchecked {
+			return notChecked, requirement
+		}
 		return "price unknown", cmp.Or(detail, v.Why)
 	case Harmed:
 		return Worse.String(), detail
@@ -128,57 +137,25 @@ func joined(words, detail string) string {
 	return words + ": " + detail
 }
 
-// Beats reports whether a design is clearly better in one figure, and worse in none.
-func (v Verdict) Beats() bool { return v.Outcome == Improved && v.Gain >= Same && v.Price >= Same }
-
-// against words the comparison of an edit with the design that it has started from. It returns "" if there is none.
-func (v Verdict) against(design string) string {
-	switch {
-	case v.Beats():
-		return fmt.Sprintf("beats %q", design)
-	case v.Outcome == Harmed:
-		return fmt.Sprintf("loses to %q", design)
-	case v.Outcome == Unchanged:
-		return fmt.Sprintf("level with %q", design)
-	case v.Outcome == TradeOff, v.Outcome == Improved:
-		return fmt.Sprintf("neither beats nor loses to %q", design)
-	}
-	return ""
-}
-
-// Confirms reports whether a design has done what the experiment declares, and whether the trials can tell. An
-// experiment without a price makes no claim beyond its figure, as it has worded that.
+// Confirms reports whether a design has done what the experiment declares, and whether the trials can tell.
 func Confirms(e format.Experiment, d Design, control, t Trial) (confirmed, known bool) {
-	if !control.Valid() || !t.Valid() {
-		return false, false
-	}
-
 	v := Weigh(e, control, t)
-	confirmed = v.Gain.Effect() == d.Should
+	hasEffect := v.Gain.Effect() == d.Should
+	mustBeSafe := d.Should == format.EffectHelp || d.Label == Placebo
+
 	switch {
-	case e.Price == nil:
-		return confirmed || plainChange(e, control.Result, t.Result).Effect() == d.Should, true
-	case v.Outcome == Unknown || !v.HasPrice:
-		return false, false
-	case d.Costs != "" && v.Price.Cost() != d.Costs:
+	case permissionsOf(e).Harm && control.Valid() && t.Valid():
+		hasOutage := slices.ContainsFunc(v.Harms, func(h Harm) bool { return h.isOutage })
+		hasEffect = hasEffect || plainChange(e, control.Result, t.Result).Effect() == d.Should
+		return hasEffect && !(mustBeSafe && hasOutage), true
+	case mustBeSafe && v.Outcome == Harmed:
 		return false, true
-	case d.Label == Placebo:
-		return confirmed && len(v.Harms) == 0, true
-	case d.Should == format.EffectHelp:
-		return confirmed && !v.isGrave() && (len(v.Harms) == 0 || d.Costs == format.CostMore), true
-	}
-	return confirmed, true
-}
-
-// Figures describes a trial's figures beside the control's.
-func Figures(e format.Experiment, control, t Trial) string {
-	describe := func(e format.Experiment, title string, control, own Result) string {
-		return fmt.Sprintf("%s: %s against the control's %s", title, Text(e, own.Value), Text(e, control.Value))
+	case v.Outcome == Unknown, v.Why != "", !t.Valid():
+		return false, false
+	case d.Costs == "" || e.Price == nil:
+		return hasEffect, true
 	}
 
-	text := describe(e, Title(e), control.Result, t.Result)
-	if e.Price != nil && control.hasPrice() && t.hasPrice() {
-		text += "; " + describe(PriceOf(e), e.Price.Figure, *control.Price, *t.Price)
-	}
-	return text
+	hidesHarm := mustBeSafe && len(v.Harms) > 0 && d.Costs != format.CostMore
+	return hasEffect && v.Price.Cost() == d.Costs && !hidesHarm, true
 }

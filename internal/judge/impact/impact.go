@@ -72,6 +72,9 @@ func (f Figures) SuccessRate() float64 { return (f.Requests - f.Failed) / f.seco
 
 func (f Figures) seconds() float64 { return max(f.period.End.Sub(f.period.Start), 1).Seconds() }
 
+// MinShare is the smallest share of the requests whose failure users notice.
+const MinShare = 0.02
+
 // Limits are the smallest changes that users feel.
 type Limits struct {
 	Share float64       // of the requests that fail or are very slow, beyond the usual ones
@@ -106,28 +109,55 @@ const (
 func (f Figures) Compare(period expect.Run, limits Limits) Effect {
 	now := measure(period, f.Workload)
 	e := Effect{Figures: now}
-	if now.FailedShare() > f.FailedShare()+limits.Share {
-		e.Failing = signOf(moreOften(now.Failed, now.Requests, f.Failed, f.Requests, failurePrior))
-	}
-	typical := f.slower(now, max(slowFactor*f.P50, f.P50+limits.Delay.Seconds()), most)
-	e.Slow = max(typical, f.slower(now, max(slowFactor*f.P99, f.P99+tailDelay), limits.Share))
+	e.Failing = limits.Exceeds(Part{f.Failed, f.Requests}, Part{now.Failed, now.Requests})
+	e.Slow = limits.Slow(f.latencies(), now.latencies())
 	if now.SuccessRate() < most*f.SuccessRate() {
 		e.Fewer = signOf(CountsDiffer(now.Requests-now.Failed, f.Requests-f.Failed, now.seconds()/f.seconds()))
 	}
 	return e
 }
 
-// slower tests whether more than a share of the requests now take longer than some seconds, and more than usual.
-func (f Figures) slower(now Figures, seconds, share float64) Sign {
-	count := func(of Figures) float64 {
-		slow := Value(of.period, "slower{workload=%s,than=%.0fms}", f.Workload, math.Ceil(1000*seconds))
-		return math.Round(slow * of.Requests)
-	}
-	slow := count(now)
-	if slow <= share*now.Requests {
+func (f Figures) latencies() Latencies {
+	return Latencies{Requests: f.Requests, Typical: f.P50, Tail: f.P99, Slower: func(seconds float64) float64 {
+		share := Value(f.period, "slower{workload=%s,than=%.0fms}", f.Workload, math.Ceil(1000*seconds))
+		return math.Round(share * f.Requests)
+	}}
+}
+
+// Part is a number of requests with a bad result, out of a total.
+type Part struct{ Count, Of float64 }
+
+// Share returns the part as a fraction, or 0 if there were no requests.
+func (p Part) Share() float64 { return p.Count / max(p.Of, 1) }
+
+// Exceeds tests whether a part of the requests, such as the failed ones, is larger than usual.
+func (l Limits) Exceeds(usual, now Part) Sign {
+	if now.Share() <= usual.Share()+l.Share {
 		return Absent
 	}
-	return signOf(moreOften(slow, now.Requests, count(f), f.Requests, latencyPrior))
+	return signOf(moreOften(now.Count, now.Of, usual.Count, usual.Of, failurePrior))
+}
+
+// Latencies describes how long the requests of a period took, in seconds.
+type Latencies struct {
+	Requests, Typical, Tail float64
+	// Slower counts the requests that took longer than some seconds.
+	Slower func(seconds float64) float64
+}
+
+// Slow tests whether most requests take much longer than typical ones, or some much longer than the usual tail.
+func (l Limits) Slow(usual, now Latencies) Sign {
+	slower := func(than, delay, share float64) Sign {
+		seconds := max(slowFactor*than, than+delay)
+		slow := now.Slower(seconds)
+		if slow <= share*now.Requests {
+			return Absent
+		}
+		return signOf(moreOften(slow, now.Requests, usual.Slower(seconds), usual.Requests, latencyPrior))
+	}
+
+	delay := l.Delay.Seconds()
+	return max(slower(usual.Typical, delay, most), slower(usual.Tail, max(delay, tailDelay), l.Share))
 }
 
 func signOf(beyondChance bool) Sign {

@@ -9,6 +9,31 @@ import (
 // minKnown is the share of its phrases that a real response has in common with the healthy ones.
 const minKnown = 0.25
 
+// A loss is no accident if it affects minLost responses of a sample, and one in lostOneIn.
+const (
+	minLost   = 3
+	lostOneIn = 3
+)
+
+// Loss reports whether many responses of a sample give users less than the usual ones, and describes one of them. They
+// are either invented, or lack a part. A familiar page of full length, such as a report with other figures, is neither.
+func Loss(usual, sample []reply.Reply) (example reply.Difference, isInvented, isLess bool) {
+	many := func(found []reply.Difference) bool {
+		return len(found) >= minLost && lostOneIn*len(found) >= len(sample)
+	}
+	if _, invented := Compare(usual, sample); many(invented) {
+		return invented[0], true, true
+	}
+
+	shorter := slices.DeleteFunc(slices.Clone(sample), func(r reply.Reply) bool {
+		return slices.ContainsFunc(usual, func(u reply.Reply) bool { return 10*r.Size >= 9*u.Size })
+	})
+	if partial, _ := Compare(usual, shorter); many(partial) {
+		return partial[0], false, true
+	}
+	return example, false, false
+}
+
 // Compare describes the responses of a sample that give users less than the healthy ones. The invented ones among them
 // have hardly anything in common with those, while the others lack only a part, such as that of an optional service.
 func Compare(healthy, sample []reply.Reply) (degraded, invented []reply.Difference) {

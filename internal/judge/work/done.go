@@ -75,8 +75,11 @@ func Lacks(control, now []Done, mayFail bool) string {
 		switch share, _ := is.failures(); {
 		case !mayFail && failsMore(is, was) && completesLess:
 			return fmt.Sprintf("%s of the requests to %s fail", figure.Percent(share), is.name())
-		case seen.Idle != "" && seen.Succeeded+seen.Failed == 0: // requests can also come on undeclared links
+		case seen.Idle == "" || seen.Succeeded > 0: // requests can also come on undeclared links
+		case seen.Failed == 0:
 			return fmt.Sprintf("%s sent nothing to %s", seen.Idle, is.name())
+		case !mayFail:
+			return fmt.Sprintf("all requests to %s fail", is.name())
 		}
 	}
 	return ""

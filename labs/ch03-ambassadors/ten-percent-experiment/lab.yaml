@@ -78,6 +78,9 @@ experiments:
       value: share{workload=visitors,by=v2}
       better: higher
       worth: With a tenth of the requests, it takes ten times as long to find a bug. That is worth it unless you have very few users.
+    may:
+      bypass: [web-v2] # as a rollback does
+      change: [visitors, schools, ann] # each page names its version
     designs:
       - {label: v2 for everyone, variant: all-at-once}
       - label: send only 10 % to v2

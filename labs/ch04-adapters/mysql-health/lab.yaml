@@ -81,6 +81,8 @@ experiments:
         timeout: 30s
       unit: "%"
       worth: A deep check also fails while most requests still work. Let it alert someone, but never restart the database.
+    may:
+      fail: [adapter] # a health check should fail while the shop does
     designs:
       - {label: a shallow check, variant: shallow}
       - label: use a deep check

@@ -131,6 +131,8 @@ experiments:
       command: *new-terms
       noise: 0.5
       worth: A long timeout is worth it if healthy members are often slow to respond.
+    may:
+      reject: [at-2] # during the election; the figure counts these requests
     designs:
       - {label: the default of 1 s, variant: fast}
       - label: a timeout of 3 s

@@ -2,6 +2,7 @@ package experiments
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
@@ -98,5 +99,5 @@ func (r *result) overrule(remark, detail string, ink cell.Ink) {
 	row := &r.drawn[1]
 	row.Remark, row.Detail, row.Ink = remark, detail, ink
 	row.Price.GainInk, row.Price.Ink = ink, ink
-	r.Designs[1].Outcome = outcomeOf(*row)
+	r.Designs[1].Outcome = strings.TrimSuffix(remark+": "+detail, ": ")
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/draw/card"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -66,6 +67,8 @@ type design struct {
 type amount struct {
 	Value float64 `json:"value"`
 	Text  string  `json:"text"`
+	// AtLeast is true if the figure was still growing when the measurement ended.
+	AtLeast bool `json:"at_least,omitempty"`
 }
 
 // resultOf judges each design by what its experiment declares.
@@ -80,7 +83,7 @@ func resultOf(table experiment.Table) result {
 	rows := table.Rows()
 	for i, declared := range experiment.Designs(e) {
 		row := rows[i]
-		d, trial := designOf(row, r.drawn[i]), cmp.Or(row.Trial, &experiment.Trial{})
+		d, trial := designOf(e, row, i == 0), cmp.Or(row.Trial, &experiment.Trial{})
 		if i > 0 {
 			d.Should, d.Verdict = declared.Claim(e), verdictOf(experiment.Confirms(e, declared, control, *trial))
 		}
@@ -105,8 +108,9 @@ func recordedResultOf(table experiment.Table) result {
 	return r
 }
 
-func designOf(row experiment.Row, drawn card.Row) design {
-	d := design{Label: row.Label, Outcome: outcomeOf(drawn), Why: row.Why}
+func designOf(e format.Experiment, row experiment.Row, isControl bool) design {
+	words, detail := row.Words(isControl)
+	d := design{Label: row.Label, Outcome: strings.TrimSuffix(words+": "+detail, ": "), Why: row.Why}
 	for _, harm := range row.Verdict.Harms {
 		d.Harms = append(d.Harms, harm.Text)
 	}
@@ -115,14 +119,16 @@ func designOf(row experiment.Row, drawn card.Row) design {
 	if t == nil || !t.Valid() {
 		return d
 	}
-	d.Figure, d.Requests, d.Failed = &amount{t.Value, drawn.Text}, t.Requests, t.Failed
-	if drawn.Price != nil && t.Price != nil && t.Price.Problem == "" {
-		d.Price = &amount{t.Price.Value, drawn.Price.Text}
+	d.Figure, d.Requests, d.Failed = amountOf(e, t.Result), t.Requests, t.Failed
+	if e.Price != nil && t.Price != nil && t.Price.Problem == "" {
+		d.Price = amountOf(experiment.PriceOf(e), *t.Price)
 	}
 	return d
 }
 
-func outcomeOf(row card.Row) string { return strings.TrimSuffix(row.Remark+": "+row.Detail, ": ") }
+func amountOf(e format.Experiment, r experiment.Result) *amount {
+	return &amount{Value: r.Value, Text: r.Text(e), AtLeast: r.AtLeast}
+}
 
 func verdictOf(confirmed, known bool) expect.Verdict {
 	switch {

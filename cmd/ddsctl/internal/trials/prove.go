@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
@@ -13,15 +12,10 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/reconfigure"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
-	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
-
-// warmUp is how long a new lab runs before its first trial, as it does while a user opens the dashboard.
-const warmUp = 4 * time.Second
 
 // The kinds of findings.
 const (
@@ -34,92 +28,60 @@ const (
 func Prove(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, chosen []format.Experiment,
 	recorder *recording.Recorder, found func(finding.Finding),
 ) error {
-	connect := Connect(ws)
-	p := &proof{found: found, recorder: recorder, bench: On(connect, up.Lab.Name, nil)}
-	p.report = func(experiment.Trial) {}
-	p.lab = reconfigure.Lab{Running: up.Lab, Definition: up.Files, Connect: connect}
+	p := &proof{series: newSeries(ws, up), lab: designOf(ws, up), recorder: recorder, found: found}
+	p.unrecorded, p.tried = p.bench, p.judge
+	p.progress = func(format.Experiment, experiment.Trial) { p.began = cmp.Or(p.began, time.Now()) }
 
 	declared := up.Files.Format
 	recorder.DescribeExperiment(declared.Views, experiment.Declare(declared, chosen[0].Name))
 	if recorder != nil {
-		p.bench = On(connect, up.Lab.Name, recording.TapFor(declared.Views))
+		p.bench = On(Connect(ws), up.Lab.Name, recording.TapFor(declared.Views))
 	}
 
-	if err := stoppable.Sleep(ctx, warmUp); err != nil {
-		return err
-	}
-	for i, e := range chosen {
-		if i > 0 {
-			if err := p.bench.Reset(ctx, chosen[i-1]); err != nil {
-				return fmt.Errorf("end the experiment %q: %w", chosen[i-1].Name, err)
-			}
-		}
-		if err := p.prove(ctx, e); err != nil {
-			return err
-		}
-		p.recorder, p.bench = nil, On(connect, up.Lab.Name, nil)
-	}
-	return nil
+	_, err := p.run(ctx, chosen)
+	return err
 }
 
-// proof is the test of a lab's experiments.
+// proof adds the placebo, the findings and the recording to a series.
 type proof struct {
-	lab      reconfigure.Lab
-	bench    Bench
-	recorder *recording.Recorder
-	found    func(finding.Finding)
-	report   func(experiment.Trial) // gets the progress of each trial
+	*series
 
-	variant string // that runs
-	left    string // by the last trial
+	lab        reconfigure.Lab
+	recorder   *recording.Recorder
+	unrecorded Bench
+	found      func(finding.Finding)
+
+	began    time.Time     // of the current trial, with the switch to its design
+	firstRow time.Duration // the time that the control has taken
 }
 
-func (p *proof) prove(ctx context.Context, e format.Experiment) error {
-	designs := experiment.Designs(e)
-	p.left = ""
+// judge follows the trial of each design.
+func (p *proof) judge(ctx context.Context, table experiment.Table, d experiment.Design) error {
+	e, row, took := table.Experiment, len(table.Trials)-1, time.Since(p.began)
+	designs, control, trial := experiment.Designs(e), table.Trials[0], table.Trials[row]
+	defer func() { p.began = time.Time{} }()
 
-	began := time.Now()
-	control, err := p.tryDesign(ctx, e, designs[0])
+	diff, err := p.lab.Between(ctx, designs[0].Variant, d.Variant)
 	if err != nil {
-		return err
+		return fmt.Errorf("read the design %q: %w", d.Label, err)
 	}
-	firstRow := time.Since(began)
-
-	if err := p.tryPlacebo(ctx, e, control); err != nil {
-		return err
+	p.recorder.AddTrial(e, trial, diff)
+	if row == 0 {
+		p.firstRow = took
+		return p.tryPlacebo(ctx, e, control)
 	}
 
-	for i, d := range designs[1:] {
-		began := time.Now()
-		trial, err := p.tryDesign(ctx, e, d)
-		if err != nil {
-			return err
-		}
+	f := compared(e, d, control, trial)
+	f.Kind, f.Text = kindDesign, fmt.Sprintf("%q should %s", d.Label, d.Claim(e))
+	if row == 1 {
+		f.Seconds = (p.firstRow + took).Round(time.Second).Seconds()
+	}
+	p.found(f)
 
-		f := compared(e, d, control, trial)
-		f.Kind = kindDesign
-		f.Text = fmt.Sprintf("%q should %s", d.Label, d.Claim(e))
-		if i == 0 {
-			f.Seconds = (firstRow + time.Since(began)).Round(time.Second).Seconds()
-		}
-		p.found(f)
+	if row == len(designs)-1 {
+		p.recorder, p.bench = nil, p.unrecorded
 	}
 	return nil
-}
-
-func (p *proof) tryDesign(ctx context.Context, e format.Experiment, d experiment.Design) (experiment.Trial, error) {
-	if d.Variant != p.variant {
-		if _, err := p.lab.Switch(p.variant, d.Variant).Apply(ctx, io.Discard); err != nil {
-			return experiment.Trial{}, fmt.Errorf("switch to the design %q: %w", d.Label, err)
-		}
-		p.variant = d.Variant
-	}
-
-	diff, err := p.lab.Between(ctx, experiment.Designs(e)[0].Variant, d.Variant)
-	if err != nil {
-		return experiment.Trial{}, fmt.Errorf("read the design %q: %w", d.Label, err)
-	}
-	return p.try(ctx, e, experiment.Trial{Design: d.Label, Spared: d.Spared}, diff)
 }
 
 // tryPlacebo follows the control's trial, so that a restart can get the same credit as with a real fix.
@@ -132,10 +94,11 @@ func (p *proof) tryPlacebo(ctx context.Context, e format.Experiment, control exp
 	if err != nil {
 		return fmt.Errorf("apply the placebo: %w", err)
 	}
-	trial, err := p.try(ctx, e, experiment.Trial{Design: experiment.Placebo, Spared: control.Spared}, nil)
+	trial, err := p.try(ctx, e, experiment.Trial{Design: experiment.Placebo, Spared: control.Spared})
 	if err != nil {
 		return err
 	}
+	p.recorder.AddTrial(e, trial, nil)
 
 	f := compared(e, experiment.PlaceboDesign(), control, trial)
 	f.Kind, f.Text = kindPlacebo, "repeating the control makes no clear difference"
@@ -146,39 +109,22 @@ func (p *proof) tryPlacebo(ctx context.Context, e format.Experiment, control exp
 	return nil
 }
 
-func (p *proof) try(ctx context.Context, e format.Experiment, named experiment.Trial, diff []trylist.Line) (
-	experiment.Trial, error,
-) {
-	order := experiment.Order{Experiment: e, Trial: named, Left: p.left}
-	trial, err := p.bench.Try(ctx, order, p.report)
-	if err != nil {
-		return trial, err
-	}
-
-	p.left = trial.Left
-	p.recorder.AddTrial(e, trial, diff)
-	return trial, nil
-}
-
 // compared compares the trial of a design with the control's.
 func compared(e format.Experiment, d experiment.Design, control, trial experiment.Trial) finding.Finding {
-	f := finding.Finding{Step: e.Name, Verdict: expect.Holds}
-	verdict := experiment.Weigh(e, control, trial)
-	confirmed, known := experiment.Confirms(e, d, control, trial)
-	if !known {
-		f.Verdict, f.Detail = expect.Unknown, "not measured: "+cmp.Or(control.Problem, trial.Problem, verdict.Why)
-		price := cmp.Or(priceProblem(control), priceProblem(trial))
-		if price != "" && control.Valid() && trial.Valid() {
-			f.Detail = experiment.Figures(e, control, trial) + "; the price is unknown: " + price
-		}
-		return f
+	f, verdict := finding.Finding{Step: e.Name, Verdict: expect.Fails}, experiment.Weigh(e, control, trial)
+	if confirmed, known := experiment.Confirms(e, d, control, trial); !known {
+		f.Verdict = expect.Unknown
+	} else if confirmed {
+		f.Verdict = expect.Holds
 	}
 
-	f.Detail = experiment.Figures(e, control, trial) + ", " + verdict.String()
-	if !confirmed {
-		f.Verdict = expect.Fails
+	switch {
+	case verdict.Outcome == experiment.Unknown && f.Verdict == expect.Unknown:
+		f.Detail = "not measured: " + cmp.Or(control.Problem, verdict.Why)
+	case !trial.Valid():
+		f.Detail = verdict.String()
+	default:
+		f.Detail = experiment.Figures(e, control, trial) + ", " + verdict.String()
 	}
 	return f
 }
-
-func priceProblem(t experiment.Trial) string { return cmp.Or(t.Price, &experiment.Result{}).Problem }

@@ -16,7 +16,7 @@ func TestAnAuthorLearnsWhichSelectorHasMatchedNothing(t *testing.T) {
 		"not measured: nothing was measured for failed{workload=user}": func(e *format.Experiment) {
 			e.Command, e.Value = nil, "failed{workload=user}"
 		},
-		"lost: 7 against the control's 7; the price is unknown: nothing was measured for stat:lag{node=wbe}": func(
+		"lost: 7 against the control's 7, price unknown: nothing was measured for stat:lag{node=wbe}": func(
 			e *format.Experiment,
 		) {
 			e.Price = &format.Price{Figure: "lag", Value: "stat:lag{node=wbe}"}

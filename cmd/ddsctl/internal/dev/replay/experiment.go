@@ -99,9 +99,9 @@ func (j *Judgement) experiment(e format.Experiment, r recording.Recording) {
 
 // figuresOf returns the columns of a trial's figures.
 func figuresOf(e format.Experiment, t experiment.Trial) string {
-	text := fmt.Sprintf("%10s", experiment.Text(e, t.Value))
+	text := fmt.Sprintf("%10s", t.Text(e))
 	if t.Price != nil {
-		text += fmt.Sprintf(" %10s", experiment.Text(experiment.PriceOf(e), t.Price.Value))
+		text += fmt.Sprintf(" %10s", t.Price.Text(experiment.PriceOf(e)))
 	}
 	return text
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/implied"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/internal/trylist"
@@ -16,6 +17,16 @@ type Trial struct {
 	experiment.RecordedTrial
 
 	Basis []telemetry.Snapshot `json:"basis"`
+}
+
+// judged returns the result that the trial's Snapshots give for an experiment.
+func (t Trial) judged(e format.Experiment) experiment.Result {
+	if !t.Valid() || len(t.Basis) == 0 {
+		return t.Result
+	}
+
+	t.Seen = t.Basis
+	return experiment.Judge(e, t.Trial)
 }
 
 // streamStart is how long a new stream of Snapshots lacks rates.
@@ -53,8 +64,8 @@ func (r Recording) Trials() (trials []Trial, name string) {
 	return trials, name
 }
 
-// Tried returns the recorded experiment, with the labels that it is declared with now. It returns nil unless each
-// design has a trial. declared can be nil.
+// Tried returns the recorded experiment, labelled and judged as it is declared now. It returns nil unless each design
+// has a trial. declared can be nil.
 func (r Recording) Tried(declared *experiment.Declared) *experiment.Recorded {
 	trials, _ := r.Trials()
 	trials = slices.DeleteFunc(trials, func(t Trial) bool { return t.Design == experiment.Placebo })
@@ -63,8 +74,9 @@ func (r Recording) Tried(declared *experiment.Declared) *experiment.Recorded {
 	}
 
 	recorded := &experiment.Recorded{Declared: *declared}
+	implied.Supply(&recorded.Experiment)
 	for i, d := range experiment.Designs(declared.Experiment) {
-		trials[i].Design = d.Label
+		trials[i].Design, trials[i].Result = d.Label, trials[i].judged(recorded.Experiment)
 		recorded.Trials = append(recorded.Trials, trials[i].RecordedTrial)
 	}
 	return recorded

@@ -1,0 +1,64 @@
+// Package implied supplies the declarations of experiments that were written before the key may existed. Those
+// versions of ddsctl guessed what such an experiment is for, and it must still pass.
+package implied
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+)
+
+const all = "*"
+
+// value matches the metric of a value, and the workload that it is limited to.
+var value = regexp.MustCompile(`^\s*(?:\w+\s*\(\s*)?(\w+)(?:.*\bworkload\s*=\s*["']?([\w.-]+))?`)
+
+// Supply adds the permissions that follow from the figures of an experiment, unless it declares anything itself.
+func Supply(e *format.Experiment) {
+	if e.May != nil || e.Must != nil {
+		return
+	}
+
+	may := format.Permissions{Harm: e.Price == nil}
+	switch metric, workload := read(e.Value); metric {
+	case "status": // an error can be the right response
+		may.Fail = []string{workload}
+	case "failed", "errors", "succeeded":
+		if slices.ContainsFunc(e.Designs, tradesFigureForPrice) {
+			may.Reject = []string{workload}
+		}
+	}
+	if isPaidInServers(e.Price) {
+		may.Bypass, may.Change = []string{all}, []string{all}
+	}
+
+	if may.Harm || len(may.Fail)+len(may.Reject)+len(may.Bypass) > 0 {
+		e.May = &may
+	}
+}
+
+func tradesFigureForPrice(d format.Candidate) bool {
+	return d.Should == format.EffectHarm && d.Costs == format.CostLess
+}
+
+// isPaidInServers reports whether a price is which server answers in the experiment's own window.
+func isPaidInServers(p *format.Price) bool {
+	if p == nil || len(p.Steps) > 0 {
+		return false
+	}
+
+	metric, _ := read(p.Value)
+	return metric == "share"
+}
+
+func read(text string) (metric, workload string) {
+	found := value.FindStringSubmatch(text)
+	switch {
+	case found == nil:
+		return "", all
+	case found[2] == "":
+		return found[1], all
+	}
+	return found[1], found[2]
+}
