@@ -5,7 +5,8 @@
 //	text, err := images.Docs("redis")
 //
 // Each folder has a Dockerfile and a README.md. If the Dockerfile copies files, they are in the subfolder files; those
-// that Debian does not provide are listed in fetch.txt. To add an image, add a folder: see docs/images.md.
+// that Debian does not provide are listed in fetch.txt, and those of other images in shared.txt. To add an image, add a
+// folder: see docs/images.md.
 package images
 
 import (
@@ -16,7 +17,7 @@ import (
 	"strings"
 )
 
-//go:embed */Dockerfile */README.md */files */fetch.txt
+//go:embed */Dockerfile */README.md */files */fetch.txt */shared.txt
 var folders embed.FS
 
 //go:embed node.md

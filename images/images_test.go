@@ -94,6 +94,9 @@ func TestWhatAnImageCopiesIsInItsFilesAndAllOfItIsCopied(t *testing.T) {
 			if strings.HasPrefix(source, "fetched/") {
 				source = "fetch.txt" // lists the fetched files
 			}
+			if source == "shared/" {
+				source = "shared.txt"
+			}
 			_, err := fs.Stat(FS(), name+"/"+strings.TrimSuffix(source, "/"))
 			require.NoError(t, err, name)
 		}

@@ -5,10 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"os"
-	"path"
-	"slices"
+	"path/filepath"
 
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
@@ -45,60 +43,10 @@ func (c *call) withFetched(ctx context.Context, ref string, folder fs.FS) (fs.FS
 	}
 	// The build may have to wait for minutes, in which the last message stays on the screen.
 	c.say(engine.ImageProgress{Image: ref, Stage: engine.StagePull, Text: "has its files; waiting for other images"})
-	return fetchedFiles{FS: folder, paths: paths}, nil
-}
 
-// fetchedFiles is a folder with an additional subfolder, whose files are elsewhere on this machine.
-type fetchedFiles struct {
-	fs.FS
-	paths map[string]string // by name
-}
-
-// Open implements fs.FS.
-func (f fetchedFiles) Open(name string) (fs.File, error) {
-	if dir, base := path.Split(name); dir == fetchedDir+"/" {
-		where, ok := f.paths[base]
-		if !ok {
-			return nil, &fs.PathError{Op: "open", Path: name, Err: fs.ErrNotExist}
-		}
-		return os.Open(where)
+	cached := map[string]origin{}
+	for name, file := range paths {
+		cached[name] = origin{os.DirFS(filepath.Dir(file)), filepath.Base(file)}
 	}
-	return f.FS.Open(name)
+	return withSubfolder{FS: folder, name: fetchedDir, files: cached}, nil
 }
-
-// ReadDir implements fs.ReadDirFS.
-func (f fetchedFiles) ReadDir(name string) ([]fs.DirEntry, error) {
-	switch name {
-	case ".":
-		entries, err := fs.ReadDir(f.FS, name)
-		return append(entries, fetchedFolder{}), err
-	case fetchedDir:
-		var entries []fs.DirEntry
-		for _, base := range slices.Sorted(maps.Keys(f.paths)) {
-			info, err := os.Stat(f.paths[base])
-			if err != nil {
-				return nil, err
-			}
-			entries = append(entries, fs.FileInfoToDirEntry(fetchedInfo{FileInfo: info, name: base}))
-		}
-		return entries, nil
-	}
-	return fs.ReadDir(f.FS, name)
-}
-
-// fetchedInfo describes a file in the cache under its name in the build.
-type fetchedInfo struct {
-	fs.FileInfo
-	name string
-}
-
-func (i fetchedInfo) Name() string { return i.name }
-
-// fetchedFolder is the subfolder itself. Like everything in a build context, it has the time 0.
-type fetchedFolder struct{ extraFile }
-
-func (fetchedFolder) Name() string                 { return fetchedDir }
-func (fetchedFolder) IsDir() bool                  { return true }
-func (fetchedFolder) Type() fs.FileMode            { return fs.ModeDir }
-func (fetchedFolder) Mode() fs.FileMode            { return fs.ModeDir | 0o755 }
-func (f fetchedFolder) Info() (fs.FileInfo, error) { return &f, nil }

@@ -19,8 +19,8 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
-// folder returns the build context of one of ddsctl's own images: its Dockerfile, the folder files and the list of
-// downloads. The README is not part of the image.
+// folder returns the build context of one of ddsctl's own images: its Dockerfile, the folder files, the list of
+// downloads and the shared files. The README is not part of the image.
 func (s *Supply) folder(name string) (fs.FS, error) {
 	if _, err := fs.Stat(s.options.Folders, name+"/Dockerfile"); err != nil {
 		known := append(images.NamesIn(s.options.Folders), images.Node)
@@ -30,9 +30,9 @@ func (s *Supply) folder(name string) (fs.FS, error) {
 	if err != nil {
 		return nil, err
 	}
-	return buildContext{FS: sub, keep: func(path string, _ bool) bool {
+	return s.withShared(name, buildContext{FS: sub, keep: func(path string, _ bool) bool {
 		return path == "Dockerfile" || path == fetchList || path == "files" || strings.HasPrefix(path, "files/")
-	}}, nil
+	}})
 }
 
 // ownFolder provides ddsctl/NAME.

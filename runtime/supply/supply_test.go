@@ -40,6 +40,25 @@ func TestOwnImagesAreBuiltOnTheBaseAndEachOnce(t *testing.T) {
 	require.Len(t, b.made(), 3, "nothing is asked for that is there")
 }
 
+func TestASharedFileIsInTheBuildAndChangesTheImage(t *testing.T) {
+	b := newBench(t, "debian:trixie-slim")
+	b.change("redis/shared.txt", "proxy/files/p.yml\n")
+	var seen []string
+	b.build = func(_ context.Context, spec engine.BuildSpec) error {
+		text, err := fs.ReadFile(spec.Context, "shared/p.yml")
+		seen = append(seen, string(text))
+		return err
+	}
+
+	for _, text := range []string{"old", "old", "new"} {
+		b.change("proxy/files/p.yml", text)
+		_, err := b.ensure(t.Context(), refs("ddsctl/redis")...)
+		require.NoError(t, err)
+	}
+
+	require.Equal(t, []string{"old", "new"}, seen)
+}
+
 func TestAChangedFolderIsBuiltAgainAndTheOldImageGoes(t *testing.T) {
 	for _, path := range []string{"proxy/Dockerfile", "proxy/files/p.yml", "proxy/files/new"} {
 		t.Run(path, func(t *testing.T) {

@@ -135,7 +135,7 @@ func (c *catalogue) addPatterns() {
 			programs := len(slices.DeleteFunc(append(c.below(folder), c.below(data+"programs/"+slug)...),
 				func(file string) bool { return !inLanguage(file) }))
 			support := within(learn + "/implement/support/" + name)
-			s.triggers = append(s.triggers, imageTrigger(name, programs),
+			s.triggers = append(s.triggers, c.imageTrigger(name, programs),
 				trigger{otherUser, "the support files for " + name, support, programs})
 		}
 	}

@@ -22,7 +22,7 @@ func (c *catalogue) addUses(s *suite, text string) {
 	images := c.imagesIn(text)
 	for _, name := range slices.Sorted(maps.Keys(images)) {
 		s.needs = append(s.needs, c.build(name))
-		s.triggers = append(s.triggers, imageTrigger(name, images[name]))
+		s.triggers = append(s.triggers, c.imageTrigger(name, images[name]))
 		text += c.images[name]
 	}
 	roles := c.rolesIn(text)
@@ -64,10 +64,15 @@ func (c *catalogue) rolesIn(text string) map[string]int {
 	return counts
 }
 
-func imageTrigger(name string, weight int) trigger {
+func (c *catalogue) imageTrigger(name string, weight int) trigger {
 	folder := "images/" + name
-	builtFrom := within(folder+"/Dockerfile", folder+"/fetch.txt", folder+"/files")
-	return trigger{otherUser, "the image " + name, builtFrom, weight}
+	builtFrom := []string{folder + "/Dockerfile", folder + "/fetch.txt", folder + "/shared.txt", folder + "/files"}
+	if c.exists(folder + "/shared.txt") {
+		for file := range strings.FieldsSeq(c.read(folder + "/shared.txt")) {
+			builtFrom = append(builtFrom, "images/"+file)
+		}
+	}
+	return trigger{otherUser, "the image " + name, within(builtFrom...), weight}
 }
 
 // build returns the prerequisite of building an image.
