@@ -11,7 +11,7 @@ import (
 
 // deliver delivers events to a function, one after another. Several of these loops run in parallel.
 func (h *Host) deliver(ctx context.Context, f *function) {
-	for {
+	for ctx.Err() == nil { // the queue returns an event that is due even after that
 		d, err := h.queue.Next(ctx, f.name)
 		if err != nil {
 			return // ctx has ended

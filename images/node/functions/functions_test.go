@@ -62,6 +62,10 @@ func behave(how string) {
 		case "note":
 			note(r)
 			fmt.Fprintln(out, `{}`)
+		case "plodding":
+			time.Sleep(time.Second)
+			note(r)
+			fmt.Fprintln(out, `{}`)
 		case "hard":
 			fmt.Fprintln(out, `{"error":"no such user","final":true,"status":422}`)
 		case "stuck": // until the test repairs it
@@ -277,6 +281,20 @@ func TestAnEventOutlivesTheHost(t *testing.T) {
 	for _, n := range notes {
 		require.True(t, strings.HasPrefix(n, "e1 "), n)
 	}
+}
+
+func TestAHostThatStopsLeavesItsBacklogOnDisk(t *testing.T) {
+	const events = 30
+	dir := t.TempDir()
+	r := serve(t, dir, how("plodding", ", on: [job], concurrency: 1"))
+	for range events {
+		require.Equal(t, http.StatusAccepted, r.ask(t, "POST", "/events/job", "{}").code)
+	}
+
+	r.stop()
+
+	notes, _ := os.ReadFile(filepath.Join(dir, "notes")) // it is missing if no event was handled
+	require.Less(t, strings.Count(string(notes), "\n"), events)
 }
 
 func TestSettledSaysWhenItIsNot(t *testing.T) {
