@@ -9,7 +9,8 @@ COPY files/tester.py files/contract.py files/alone.py files/outages.py files/led
      /usr/lib/python3/dist-packages/
 COPY files/tier.py files/tier_client.py files/tier_server.py files/tier_settings.py files/tier_trial.py \
      /usr/lib/python3/dist-packages/
-COPY files/harness.py files/runaway.py files/stuck.py files/virtual_time.py /usr/lib/python3/dist-packages/
+COPY files/harness.py files/frozen.py files/runaway.py files/stuck.py files/virtual_time.py \
+     /usr/lib/python3/dist-packages/
 COPY files/check.py /usr/local/bin/check
 COPY files/build-program files/run-program /usr/local/bin/
 RUN chmod 755 /usr/local/bin/* \

@@ -6,7 +6,6 @@ with what the program has printed during the case. So is an exception, an endles
 
 import _thread
 import contextlib
-import faulthandler
 import io
 import os
 import sys
@@ -17,17 +16,18 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import NoReturn, TypeVar
 
+import frozen
 import stuck
 import virtual_time
 
 MAX_RUNNING = 3  # seconds of CPU time without progress, so a busy machine does not shorten them
 MAX_BLOCKED = 6  # seconds without progress, for a wait that virtual_time does not see
-MAX_FROZEN = 9  # seconds for which a single operation, such as 9**9**9, can keep the watchdog from running
 TICK = 0.05  # seconds between two looks of the watchdog
 
 PRINTS_HEADING = "the program printed:"  # ddsctl splits a report at this line
 SHOWN_LINES = 1000 if os.isatty(1) else 20
 SHOWN_WIDTH = 150
+NOTED_PRINTS = 3000  # characters that outlast a frozen process
 
 Check = TypeVar("Check", bound=Callable[..., object])
 
@@ -37,10 +37,17 @@ class _Prints(io.TextIOBase):
 
     def __init__(self) -> None:
         self.pieces: deque[str] = deque(maxlen=10 * SHOWN_LINES)
+        self.tail = ""
 
     def write(self, text: str) -> int:
         self.pieces.append(text[:10_000])
+        self.tail = (self.tail + text[:10_000])[-NOTED_PRINTS:]
+        _note_case()
         return len(text)
+
+    def clear(self) -> None:
+        self.pieces.clear()
+        self.tail = ""
 
 
 _prints = _Prints()
@@ -62,6 +69,12 @@ def capture_prints() -> None:
     sys.stdout = sys.stderr = _prints
 
 
+def add_prints(text: str) -> None:
+    """Adds what the program has printed in another process."""
+    for line in text.splitlines(keepends=True):
+        _prints.write(line)
+
+
 def printed() -> str:
     return "".join(_prints.pieces.copy())
 
@@ -73,6 +86,9 @@ def watch(program: str | Path) -> None:
         return
 
     _program = str(program)
+    frozen.supervise(_program, _fail_frozen)
+    frozen.allow(MAX_RUNNING)
+
     capture_prints()
     sys.excepthook = lambda _kind, error, _trace: _fail_with(error)
     virtual_time.install()
@@ -87,7 +103,7 @@ def run() -> None:
 
 def case(story: str = "") -> None:
     """Begins a case, and forgets the earlier prints. The story is shown with an exception or a stuck line."""
-    _prints.pieces.clear()
+    _prints.clear()
     progress(story)
 
 
@@ -96,6 +112,7 @@ def progress(story: str | None = None) -> None:
     global _steps, _story
     _steps += 1
     _story = _story if story is None else story
+    _note_case()
     virtual_time.reset_polls()
 
 
@@ -142,9 +159,29 @@ def fail_in_loop(sign: str) -> NoReturn:
     _fail_in_case(f"{_place(stuck.calling_line(_program))} is in a loop that does not end: {sign}")
 
 
-def _fail_with(error: BaseException) -> NoReturn:
+def describe(error: BaseException) -> str:
+    """Returns an exception with the last line of the program that it has passed."""
     lines = [frame.lineno for frame in traceback.extract_tb(error.__traceback__) if frame.filename == _program]
-    _fail_in_case(f"{_place(*lines[-1:])}: {type(error).__name__}: {str(error)[: 2 * SHOWN_WIDTH]}")
+    return f"{_place(*lines[-1:])}: {type(error).__name__}: {str(error)[: 2 * SHOWN_WIDTH]}"
+
+
+def _fail_with(error: BaseException) -> NoReturn:
+    _fail_in_case(describe(error))
+
+
+def _fail_running(line: int | None) -> NoReturn:
+    _fail_in_case(f"{_place(line)} has been running for {MAX_RUNNING} s: is this an endless loop?")
+
+
+def _note_case() -> None:
+    frozen.note(f"{_story}\f{_prints.tail}")
+
+
+def _fail_frozen(line: int | None, noted_case: str) -> NoReturn:
+    story, _, prints = noted_case.partition("\f")
+    case(story)
+    add_prints(prints)
+    _fail_running(line)
 
 
 def _fail_in_case(mistake: str) -> NoReturn:
@@ -161,8 +198,7 @@ def _watchdog() -> None:
     while True:
         if steps != _steps:
             steps, ticks, cpu = _steps, 0, time.process_time()
-        with contextlib.suppress(RuntimeError):  # it needs a thread, and the program may have taken them all
-            faulthandler.dump_traceback_later(MAX_FROZEN, exit=True, file=1)
+        frozen.allow(MAX_RUNNING)
         virtual_time.real_sleep(TICK)
         ticks += 1  # unlike a clock, they stand still while the node is paused
 
@@ -170,7 +206,6 @@ def _watchdog() -> None:
         if steps != _steps:
             continue
         if used > MAX_RUNNING or (overdue and used > MAX_RUNNING / 10):
-            place = _place(stuck.running_line(_program))
-            _fail_in_case(f"{place} has been running for {MAX_RUNNING} s: is this an endless loop?")
+            _fail_running(stuck.running_line(_program))
         if overdue or virtual_time.is_deadlocked():
             fail_blocked()

@@ -19,6 +19,8 @@ from tier_settings import CallSettings
 
 PATIENCE = 5  # seconds after which parallel requests count as blocked, if none has reached its call or finished
 LINE_PAUSE = 0.05  # seconds for which threads wait at a line for another one to join them
+LATER_ROUNDS = 4  # in which a crowd is held again: enough for two retries, each after a pause
+OWN_THREADS = 500  # requests of a program that each get a thread, as in a service; later ones save that time
 LATECOMERS = 1000  # requests that follow a crowd of which the program has turned some away
 
 reject, require = harness.fail, harness.require  # the checks in learners' copies import them from here
@@ -85,11 +87,50 @@ class _Lockstep:
         opened.set()
 
 
+class _Holds:
+    """Holds parallel requests in rounds, to find out whether the others can go on in the meantime."""
+
+    def __init__(self, requests: int) -> None:
+        self._requests = requests
+        self.first_released = self._released = threading.Event()
+        self.held: list[str] = []  # what each request of this round is held in
+        self.results: list[Result] = []
+
+    def hold(self, what: str) -> None:
+        released, held = self._released, self.held
+        if not released.is_set():
+            held.append(what)
+            released.wait()
+
+    def _blocked(self) -> int:
+        return self._requests - len(self.held) - len(self.results)
+
+    def await_all(self) -> int:
+        """Waits until each request is held or finished, and returns how many are blocked instead."""
+        blocked = self._requests
+        while blocked > 0 and virtual_time.wait(lambda: self._blocked() < blocked, PATIENCE):  # noqa: B023 (it ends first)
+            blocked = self._blocked()
+        return blocked
+
+    def check_later_ones(self) -> None:
+        for _ in range(LATER_ROUNDS):
+            released, self._released, self.held = self._released, threading.Event(), []
+            released.set()
+
+            if (blocked := self.await_all()) and self.held:
+                seen = f"{blocked} of {self._requests} requests waited while another one was in {self.held[0]}"
+                reject(f"{seen}: is a lock held during {self.held[0]}?")
+
+    def end(self) -> None:
+        self._released.set()
+
+
 class Program:
     """A newly started program, with the settings of this node."""
 
     def __init__(self, path: str) -> None:
         self._path, self._settings = path, tier_settings.read()
+        self._requests = 0
         random.seed(1)
         harness.watch(path)
         harness.case()
@@ -100,7 +141,16 @@ class Program:
         """Lets the program handle a request that has waited in the queue for some seconds."""
         fields = ", ".join(f"{name}: {value}" for name, value in (headers or {}).items())
         harness.case(f"a request with {fields}, after {waited} s in the queue" if fields else "")
-        return self._handle_one(succeeds, headers, waited)
+
+        self._requests += 1
+        if self._requests > OWN_THREADS:
+            return self._handle_one(succeeds, headers, waited)
+
+        results: list[Result] = []
+        thread = threading.Thread(target=lambda: results.append(self._handle_one(succeeds, headers, waited)))
+        thread.start()
+        thread.join()
+        return results[0]
 
     def _handle_one(self, succeeds: Succeeds, headers: dict[str, str] | None = None, waited: float = 0) -> Result:
         harness.progress()
@@ -130,40 +180,46 @@ class Program:
         return result
 
     def crowd(self, count: int, held: str, succeeds: Succeeds) -> Crowd:
-        """Sends parallel requests, and holds their calls to one service until each is in that call or finished."""
+        """Sends parallel requests, and holds their calls to one service until each is in that call or finished.
+
+        It then holds their retries and the pauses before them in the same way, and fails if that blocks a request.
+        """
         harness.case(f"{count} parallel requests, whose calls to {held} are slow")
-        start, released = threading.Barrier(count), threading.Event()
-        lockstep = _Lockstep(self._path, count, released)
-        in_call: list[Attempt] = []
-        results: list[Result] = []
+        start, holds = threading.Barrier(count), _Holds(count)
+        lockstep = _Lockstep(self._path, count, holds.first_released)
 
         def hold(attempt: Attempt) -> bool:
-            if attempt.host == held and not released.is_set():
-                in_call.append(attempt)
-                released.wait()
+            if attempt.host == held:
+                holds.hold("a retry" if attempt.number > 1 else "a call")
             return succeeds(attempt)
+
+        def trace(frame: FrameType, event: str, argument: Any) -> Any:
+            if holds.first_released.is_set() and self._is_own_pause(frame):
+                holds.hold("a pause")
+            return lockstep.trace(frame, event, argument)
 
         def run() -> None:
             start.wait()
-            sys.settrace(lockstep.trace)
-            results.append(self._handle_one(hold))
-
-        def blocked() -> int:
-            return count - len(in_call) - len(results)
+            sys.settrace(trace)
+            holds.results.append(self._handle_one(hold))
 
         for _ in range(count):
             threading.Thread(target=run, daemon=True).start()
 
-        waiting = count
-        while waiting > 0 and virtual_time.wait(lambda: blocked() < waiting, PATIENCE):  # noqa: B023 (it ends first)
-            waiting = blocked()
-        if in_call and results and not waiting:
-            self._insist(held, len(in_call), succeeds)
+        blocked, in_call = holds.await_all(), len(holds.held)
+        if in_call and holds.results and not blocked:
+            self._insist(held, in_call, succeeds)
 
-        released.set()
-        if not virtual_time.wait(lambda: len(results) == count, 5 * PATIENCE):
+        if not blocked:
+            holds.check_later_ones()
+        holds.end()
+        if not virtual_time.wait(lambda: len(holds.results) == count, 5 * PATIENCE):
             harness.fail_blocked()
-        return Crowd(len(in_call), waiting, results)
+        return Crowd(in_call, blocked, holds.results)
+
+    def _is_own_pause(self, frame: FrameType) -> bool:
+        caller = frame.f_back
+        return frame.f_code is time.sleep.__code__ and caller is not None and caller.f_code.co_filename == self._path
 
     def _insist(self, held: str, in_call: int, succeeds: Succeeds) -> None:
         """Checks that a program that has begun to do without a call goes on like that while nothing changes."""

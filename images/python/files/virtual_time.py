@@ -1,10 +1,11 @@
 """A clock that jumps ahead whenever all threads are waiting. Pauses and timeouts then take no real time.
 
-After install, it is the clock of the time module. It covers time.sleep, the locks, events, timers and joins of
-threading, and queue, select and asyncio. A loop that polls it makes it run faster.
+After install, it is the clock of the modules time and datetime. It covers time.sleep, the locks, events, timers and
+joins of threading, and queue, select and asyncio. A loop that polls it makes it run faster.
 """
 
 import _thread
+import datetime
 import math
 import queue
 import select
@@ -14,7 +15,7 @@ import time
 from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Self
 
 POLL = 0.1  # real seconds after which a waiting thread looks again, because a socket wakes nobody
 EXACT_POLLS = 200  # how often a thread can read the clock or pause before it counts as polling
@@ -43,6 +44,13 @@ _polls: Counter[int] = Counter()  # by thread
 
 def now() -> float:
     return _real_clock() + _skipped
+
+
+def skip(seconds: float) -> None:
+    """Moves the clock ahead."""
+    global _skipped
+    with _guard:
+        _skipped += seconds
 
 
 def reset_polls() -> None:
@@ -146,17 +154,60 @@ def _replace(owner: object, **replacements: object) -> None:
         setattr(owner, name, replacement)
 
 
+def _read(real: Callable[[], float]) -> float:
+    if delay := _poll():
+        skip(delay)
+    return real() + _skipped
+
+
 def _replace_clock(name: str) -> None:
     real = getattr(time, name)
+    _replace(time, **{name: lambda: _read(real), name + "_ns": lambda: int(_read(real) * 1e9)})
 
-    def read() -> float:
-        global _skipped
-        if delay := _poll():
-            with _guard:
-                _skipped += delay
-        return float(real() + _skipped)
 
-    _replace(time, **{name: read, name + "_ns": lambda: int(read() * 1e9)})
+def _replace_numbered_clocks() -> None:
+    real = time.clock_gettime
+
+    def read(clock: int) -> float:
+        counts_cpu = clock < 0 or clock in (time.CLOCK_PROCESS_CPUTIME_ID, time.CLOCK_THREAD_CPUTIME_ID)
+        return real(clock) if counts_cpu else _read(lambda: real(clock))
+
+    _replace(time, clock_gettime=read, clock_gettime_ns=lambda clock: int(read(clock) * 1e9))
+
+
+def _replace_calendar() -> None:
+    """Covers the functions of the time module that read the clock themselves if they get no time."""
+
+    def from_seconds(real: Callable[[float], Any]) -> Callable[..., Any]:
+        return lambda seconds=None: real(time.time() if seconds is None else seconds)
+
+    real_asctime, real_strftime = time.asctime, time.strftime
+    _replace(time, **{name: from_seconds(getattr(time, name)) for name in ("gmtime", "localtime", "ctime")})
+    _replace(time, asctime=lambda moment=None: real_asctime(moment or time.localtime()))
+    _replace(time, strftime=lambda form, moment=None: real_strftime(form, moment or time.localtime()))
+
+
+class _DatetimeType(type):
+    def __instancecheck__(cls, value: object) -> bool:
+        """Also accepts the values of libraries that have the original class."""
+        return type.__instancecheck__(cls.__mro__[1] if cls is _Datetime else cls, value)
+
+
+class _Datetime(datetime.datetime, metaclass=_DatetimeType):
+    """Replaces datetime.datetime, which cannot be changed. Its method today uses time.time already."""
+
+    @classmethod
+    def now(cls, tz: datetime.tzinfo | None = None) -> Self:
+        return cls.fromtimestamp(time.time(), tz)
+
+    @classmethod
+    def utcnow(cls) -> Self:
+        return cls.now(datetime.UTC).replace(tzinfo=None)
+
+
+def _replace_datetime() -> None:
+    _replace(_Datetime, __name__="datetime", __qualname__="datetime", __module__="datetime")  # for prints and errors
+    _replace(datetime, datetime=_Datetime)
 
 
 def _replace_threads() -> None:
@@ -209,6 +260,9 @@ def install() -> None:
     """Call it once, before the program is loaded and before any thread starts."""
     for name in "monotonic", "perf_counter", "time":
         _replace_clock(name)
+    _replace_numbered_clocks()
+    _replace_calendar()
+    _replace_datetime()
     _replace(time, sleep=_sleep)
     _replace_threads()
     _replace_select()
