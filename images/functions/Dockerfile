@@ -5,8 +5,11 @@ RUN apt-get update \
  && apt-get install -y --no-install-recommends python3 \
  && rm -rf /var/lib/apt/lists/* /var/log/apt /var/log/dpkg.log
 
-COPY files/function.py /usr/lib/python3/dist-packages/function.py
-RUN python3 -m compileall -q /usr/lib/python3/dist-packages/function.py \
+COPY files/function.py files/function_trial.py files/trial_ledger.py files/trial_process.py \
+     /usr/lib/python3/dist-packages/
+COPY shared/ /usr/lib/python3/dist-packages/
+COPY files/checks /checks
+RUN python3 -m compileall -q /usr/lib/python3/dist-packages \
  && mkdir -p /data /functions && chown nobody:nogroup /data \
  && ln -s /program/ddsctl /ddsctl
 

@@ -16,13 +16,16 @@ follow-up events. Anything it prints goes to its log. An exception is a failure,
 import json
 import os
 import runpy
+import signal
 import sys
 import traceback
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any, BinaryIO, TextIO
 
 Headers = dict[str, str]
 Events = list[tuple[str, Any]]
+
+SUSPICIOUS = 0.2  # seconds of CPU time; a request needs a few milliseconds
 
 
 class Refused(Exception):
@@ -122,6 +125,15 @@ def serve(handle: Callable[[dict[str, Any]], object], requests: Iterable[str], o
         out.flush()
 
 
+def _giving_way(requests: Iterable[str]) -> Iterator[str]:
+    """Lowers the priority of a process that may be in an endless loop, so that the host and its checks get the CPU."""
+    signal.signal(signal.SIGVTALRM, lambda *_: os.nice(19))
+    for request in requests:
+        signal.setitimer(signal.ITIMER_VIRTUAL, SUSPICIOUS)
+        yield request
+    signal.setitimer(signal.ITIMER_VIRTUAL, 0)
+
+
 def main(path: str) -> None:
     import function  # import this module as the learner's file does, so that both use the same Refused class
 
@@ -130,7 +142,7 @@ def main(path: str) -> None:
         handle = runpy.run_path(path)["handle"]
         out.write("ready\n")
         out.flush()
-        function.serve(handle, sys.stdin, out)
+        function.serve(handle, _giving_way(sys.stdin), out)
 
 
 if __name__ == "__main__":
