@@ -19,6 +19,7 @@ import (
 
 const (
 	outageShare = 0.98                   // of a workload's requests fail in an outage
+	onsetShare  = 0.05                   // of them must fail before the window, because any fault hits those in flight
 	lateSlack   = 250 * time.Millisecond // by which a late response exceeds the control's
 )
 
@@ -79,8 +80,8 @@ func harmsIn(e format.Experiment, control, s *Service) (harms []Harm) {
 	may := permissionsOf(e)
 	for usual, u := range s.beside(control) {
 		isOutage := u.failed().Share() >= outageShare
-		isAllowed := lists(may.Fail, u.Workload) || (lists(may.Reject, u.Workload) && !isOutage)
-		if !isAllowed && (grows(usual.failed(), u.failed()) || servesFewer(usual.failed(), u.failed())) {
+		mayFail := lists(may.Fail, u.Workload) || (lists(may.Reject, u.Workload) && !isOutage)
+		if !mayFail && failsMore(usual.failed(), u.failed()) {
 			h := s.harm(u, subject.Failures, "%s fail", figure.Percent(u.failed().Share()))
 			h.Grave, h.isOutage = isOutage || subjectOf(e).Includes(u.Workload), isOutage
 			harms = append(harms, h)
@@ -94,7 +95,7 @@ func harmsIn(e format.Experiment, control, s *Service) (harms []Harm) {
 			continue
 		}
 
-		if grows(usual.missed(usual.served()), u.missed(u.Requests)) {
+		if grows(usual.missed(usual.served()), u.missed(u.Requests), impact.MinShare) {
 			harms = append(harms, s.harm(u, subject.Misses, "%s of the reads find nothing", figure.Percent(u.Misses)))
 		}
 		late := impact.Limits{Share: impact.MinShare, Delay: lateSlack + time.Duration(s.Delay*float64(time.Second))}
@@ -103,7 +104,8 @@ func harmsIn(e format.Experiment, control, s *Service) (harms []Harm) {
 		}
 	}
 
-	needed := slices.DeleteFunc(slices.Clone(s.Work), func(d work.Done) bool { return lists(may.Bypass, d.Services...) })
+	mayBypass := func(d work.Done) bool { return lists(may.Bypass, d.Services...) }
+	needed := slices.DeleteFunc(slices.Clone(s.Work), mayBypass)
 	if lack := work.Lacks(control.Work, needed, len(may.Fail) > 0); lack != "" {
 		harms = append(harms, Harm{Text: lack, Kind: "work is not done", Grave: true})
 	}
@@ -126,7 +128,8 @@ func (s *Service) harm(u Users, aspect subject.Aspect, text string, figures ...a
 func harmsAtOnset(e format.Experiment, control, s *Service) (harms []Harm) {
 	may := permissionsOf(e)
 	for usual, u := range s.beside(control) {
-		if !lists(slices.Concat(may.Fail, may.Reject), u.Workload) && grows(usual.failed(), u.failed()) {
+		mayFail := lists(slices.Concat(may.Fail, may.Reject), u.Workload)
+		if !mayFail && grows(usual.failed(), u.failed(), onsetShare) {
 			harms = append(harms, s.harm(u, subject.Failures, "%s fail", figure.Percent(u.failed().Share())))
 		}
 	}
@@ -166,15 +169,16 @@ func brokenRequirements(e format.Experiment, control, t Trial) (harms []Harm) {
 	return harms
 }
 
-// grows reports whether a bad part of the requests is clearly larger than usual.
-func grows(usual, own impact.Part) bool {
-	limits := impact.Limits{Share: max(impact.MinShare, usual.Share()/(1-minChange)-usual.Share())}
+// grows reports whether a bad part of the requests is clearly larger than usual, by at least some share of all.
+func grows(usual, own impact.Part, share float64) bool {
+	limits := impact.Limits{Share: max(share, usual.Share()/(1-minChange)-usual.Share())}
 	return limits.Exceeds(usual, own) == impact.Clear
 }
 
-// servesFewer reports whether the requests that do not fail are clearly fewer than usual.
-func servesFewer(usual, own impact.Part) bool {
-	return impact.Limits{Share: minChange * (1 - usual.Share())}.Exceeds(usual, own) == impact.Clear
+// failsMore reports whether clearly more requests fail than usual, or clearly fewer succeed.
+func failsMore(usual, own impact.Part) bool {
+	ofSuccesses := impact.Limits{Share: minChange * (1 - usual.Share())}
+	return grows(usual, own, impact.MinShare) || ofSuccesses.Exceeds(usual, own) == impact.Clear
 }
 
 func clearlyMore(count, other float64) bool {

@@ -8,8 +8,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
-const notChecked = "not checked"
-
 // Check is the result for something that an experiment says must remain true.
 type Check struct {
 	Verdict expect.Verdict `json:"verdict"`
@@ -52,12 +50,12 @@ func (r Result) check(i int) Check {
 	return r.Checks[i]
 }
 
-// unchecked names the first requirement that was not measured, or returns "".
-func (r Result) unchecked(e format.Experiment) string {
+// unchecked names the first requirement that was not measured.
+func (r Result) unchecked(e format.Experiment) (string, bool) {
 	for i, requirement := range requirementsOf(e) {
 		if r.check(i).Verdict == expect.Unknown {
-			return notChecked + ": whether " + requirement.Otherwise
+			return "whether " + requirement.Otherwise, true
 		}
 	}
-	return ""
+	return "", false
 }

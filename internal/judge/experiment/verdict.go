@@ -3,7 +3,6 @@ package experiment
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -32,6 +31,8 @@ type Verdict struct {
 	Grave bool
 	// Why is what was not measured, or why the trials cannot be compared.
 	Why string
+
+	lacksCheck bool // Why is a requirement
 }
 
 // Weigh compares a trial with the control's.
@@ -42,7 +43,7 @@ func Weigh(e format.Experiment, control, t Trial) Verdict {
 		return Verdict{Why: cmp.Or(t.Problem, control.Problem)}
 	}
 
-	v := Verdict{Harms: HarmsOf(e, control, t), Why: t.unchecked(e)}
+	v := Verdict{Harms: HarmsOf(e, control, t)}
 	if t.Valid() {
 		v.Gain = Compare(e, control.Result, t.Result)
 	}
@@ -50,14 +51,19 @@ func Weigh(e format.Experiment, control, t Trial) Verdict {
 		return Verdict{Gain: v.Gain, Why: why}
 	}
 
-	v.HasPrice = e.Price != nil && control.hasPrice() && t.hasPrice()
+	if e.Price != nil {
+		v.Why = cmp.Or(t.priceProblem(), control.priceProblem())
+		v.HasPrice = v.Why == ""
+	}
 	if v.HasPrice {
 		v.Price = Compare(PriceOf(e), *control.Price, *t.Price)
-	} else if e.Price != nil {
-		v.Why = cmp.Or(t.priceProblem(), control.priceProblem())
+	}
+	if v.Why == "" {
+		v.Why, v.lacksCheck = t.unchecked(e)
 	}
 
-	if v = Decide(v); v.Outcome != Harmed && !t.Valid() {
+	v = Decide(v)
+	if v.Outcome != Harmed && !t.Valid() {
 		return Verdict{Why: t.Problem}
 	}
 	return v
@@ -66,7 +72,8 @@ func Weigh(e format.Experiment, control, t Trial) Verdict {
 // Decide completes a verdict that has its changes, all of its harms, and what was not measured.
 func Decide(v Verdict) Verdict {
 	grave := slices.DeleteFunc(slices.Clone(v.Harms), func(h Harm) bool { return !h.Grave })
-	v.Harms, v.Grave = append(grave, slices.DeleteFunc(slices.Clone(v.Harms), Harm.isGrave)...), len(grave) > 0
+	others := slices.DeleteFunc(slices.Clone(v.Harms), Harm.isGrave)
+	v.Harms, v.Grave = append(grave, others...), len(grave) > 0
 	v.Outcome = v.outcome()
 
 	// The wording leaves out what a figure shows, unless the reader needs it to understand the outcome.
@@ -109,8 +116,8 @@ func (v Verdict) Words() (words, detail string) {
 	case Unknown:
 		return "not compared", v.Why
 	case Incomplete:
-		if requirement, isUnchecked := strings.CutPrefix(v.Why, notChecked+": "); isUnchecked {
-			return notChecked, requirement
+		if v.lacksCheck {
+			return "not checked", v.Why
 		}
 		return "price unknown", cmp.Or(detail, v.Why)
 	case Harmed:
@@ -142,9 +149,10 @@ func Confirms(e format.Experiment, d Design, control, t Trial) (confirmed, known
 	v := Weigh(e, control, t)
 	hasEffect := v.Gain.Effect() == d.Should
 	mustBeSafe := d.Should == format.EffectHelp || d.Label == Placebo
+	isByFigure := permissionsOf(e).Harm && control.Valid() && t.Valid()
 
 	switch {
-	case permissionsOf(e).Harm && control.Valid() && t.Valid():
+	case isByFigure:
 		hasOutage := slices.ContainsFunc(v.Harms, func(h Harm) bool { return h.isOutage })
 		hasEffect = hasEffect || plainChange(e, control.Result, t.Result).Effect() == d.Should
 		return hasEffect && !(mustBeSafe && hasOutage), true
