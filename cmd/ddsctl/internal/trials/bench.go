@@ -16,6 +16,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/reconfigure"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
@@ -35,6 +36,8 @@ type Subject struct {
 	Source     observe.Source
 	State      engine.State
 	Definition *labs.Lab // nil if its files cannot be read
+
+	leadIn time.Duration // for which it is watched before the trial
 }
 
 // On returns the bench for a project. connect returns a new workspace. tap adds single requests, and what the lab's
@@ -59,7 +62,21 @@ func On(connect func(out io.Writer) *workspace.Workspace, project string, tap *t
 				return lab.TapWithViews(ctx, *tap)
 			}
 		}
-		return errors.Join(use(Subject{lab, source, running.State, lab.Definition}), lab.Close())
+		subject := Subject{Lab: lab, Source: source, State: running.State, Definition: lab.Definition}
+		return errors.Join(use(subject), lab.Close())
+	}
+}
+
+// recordedLeadIn is the healthy time at the start of a recording, in which the figures of its first frame settle.
+const recordedLeadIn = 3 * time.Second
+
+// withLeadIn returns a bench that watches the lab for a while before its first trial.
+func (b Bench) withLeadIn(leadIn time.Duration) Bench {
+	return func(ctx context.Context, use func(Subject) error) error {
+		return b(ctx, func(s Subject) error {
+			s.leadIn, leadIn = leadIn, 0
+			return use(s)
+		})
 	}
 }
 
@@ -75,6 +92,7 @@ func (b Bench) Try(ctx context.Context, o experiment.Order, report func(experime
 
 		for o.Trial.Repeats = range load.Tries {
 			seen := observe.Watch(lasting, s.Source, observe.Options{})
+			_ = stoppable.Sleep(ctx, s.leadIn) // Run reports the end of ctx
 			trial, err = experiment.Run(ctx, s.Lab, seen, o, report)
 			seen.Close()
 			if err != nil || !trial.WasBusy() {

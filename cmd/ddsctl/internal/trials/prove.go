@@ -35,7 +35,7 @@ func Prove(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, 
 	declared := up.Files.Format
 	recorder.DescribeExperiment(declared.Views, experiment.Declare(declared, chosen[0].Name))
 	if recorder != nil {
-		p.bench = On(Connect(ws), up.Lab.Name, recording.TapFor(declared.Views))
+		p.bench = On(Connect(ws), up.Lab.Name, recording.TapFor(declared.Views)).withLeadIn(recordedLeadIn)
 	}
 
 	_, err := p.run(ctx, chosen)
