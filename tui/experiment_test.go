@@ -221,6 +221,19 @@ func TestTheLatestRowFitsIntoASmallTerminalAndOShowsAll(t *testing.T) {
 	require.Regexp(t, `(?s)limit 10 → 0 .*limit 10 → 7 .*a fixed ring, measured \d+ \w+ \d\d:\d\d`, f.m.plain())
 }
 
+func TestTheBestRowStaysInASmallTerminal(t *testing.T) {
+	f := experimenting(t, deadShard())
+	press(f.m, "enter enter")
+	f.saveEdit("retries: 1", "")
+	for n := range 8 {
+		f.pass(time.Second, nil)
+		f.saveEdit(fmt.Sprint("limit: ", n), "")
+	}
+
+	require.Regexp(t, `(?s)★ no row beats it.*★ retries 10 → 1 .*  limit 10 → 7`, f.m.plain())
+	require.NotContains(t, f.m.plain(), "limit 10 → 0")
+}
+
 func TestRowsOutlastTheDashboardAndSayWhenTheyWereMeasured(t *testing.T) {
 	earlier := experimenting(t, deadShard())
 	press(earlier.m, "enter enter down enter")

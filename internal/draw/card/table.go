@@ -78,6 +78,14 @@ func (row Row) fullRemark() string {
 	return row.Remark + ": " + row.Detail
 }
 
+// remarkAlone returns the remark as it stands above a detail that has a line of its own.
+func (row Row) remarkAlone() string {
+	if row.Detail == "" {
+		return row.Remark
+	}
+	return row.Remark + ":"
+}
+
 // column is the width of the texts of one figure, and the value of its full bar.
 type column struct {
 	values int
@@ -121,7 +129,7 @@ func (t Table) fitted(width int) layout {
 	if l := t.layout(Row.fullRemark); l.roomForBars(width) >= minBar {
 		return l
 	}
-	return t.layout(func(row Row) string { return row.Remark })
+	return t.layout(Row.remarkAlone)
 }
 
 // Lines returns the table with all bars of a figure on one scale. It has a line for each row, one for the headings of
@@ -143,12 +151,12 @@ func (t Table) Lines(width int) (lines [][]Span) {
 		}
 
 		switch {
-		case row.Price != nil && row.Text != "" && used+cell.Width(row.Remark) > width:
+		case row.Price != nil && row.Text != "" && used+cell.Width(row.remarkAlone()) > width:
 			lines = slices.Concat(lines, [][]Span{line}, row.below(row.fullRemark(), used, width))
 		case row.Detail == "" || used+cell.Width(row.fullRemark()) <= width:
 			lines = append(lines, append(line, Span{Text: row.fullRemark(), Ink: row.Ink}))
 		default:
-			line = append(line, Span{Text: row.Remark + ":", Ink: row.Ink})
+			line = append(line, Span{Text: row.remarkAlone(), Ink: row.Ink})
 			lines = slices.Concat(lines, [][]Span{line}, row.below(row.Detail, used, width))
 		}
 	}

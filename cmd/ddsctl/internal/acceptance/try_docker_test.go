@@ -235,7 +235,7 @@ func TestAFixBeatsACommentWhileTheShardStaysDead(t *testing.T) {
 	edit("false # a note")
 	s.shows("that a comment is no design", `(?s)\[copy\].*kill redis-1.*Your edit has no effect`)
 	edit("true")
-	s.shows("the user's fix", `(?s)\[copy\].*kill redis-1.*your auto_eject_hosts: true`+cured+
+	s.shows("the user's fix", `(?s)\[copy\].*kill redis-1.*auto_eject_hosts false → true`+cured+
 		`.*\+ auto_eject_hosts: true`)
 	s.pressEntry("write a key") // the copy has the catalogue's commands, so they need no trust
 	enter("lab exec redis-2 redis-cli ping")

@@ -29,7 +29,7 @@ func (t *tryList) tableText(e format.Experiment, width, height, limit int) panel
 
 	text := panelText{title: styled.Bold(title, cell.Title)}
 	notice := styled.Wrapped(cell.Warn, width, t.Lab.Trials.ResetRates(e, entry.Trial))
-	lines := fitted(rows, drawn, entry, best, width, limit-len(notice)-1).Lines(width)
+	lines := fitted(drawn, optionalRows(rows, entry, best), width, limit-len(notice)-1).Lines(width)
 	text.rows, text.omitted = styledLines(lines), len(drawn.Lines(width))-len(lines)
 	text.least = len(text.rows)
 
@@ -124,31 +124,45 @@ func roughly(age time.Duration) string {
 	return fmt.Sprintf("%d days", age/day)
 }
 
-// fitted leaves out rows until a table has a height: first the designs that were not tried, then the oldest, and the
-// best ones last. The latest row stays, with those that it is compared with.
-func fitted(
-	rows []experiment.Row, drawn card.Table, latest experiment.Entry, best []string, width, height int,
-) card.Table {
-	ended := func(i int) time.Time { return cmp.Or(rows[i].Trial, &experiment.Trial{}).Ended }
-	var optional []int
-	for i, row := range rows {
-		if i > 0 && row.Label != latest.Row() && row.Label != latest.Base {
-			optional = append(optional, i)
+// fitted shortens a table to a height. It first leaves out the lines with the details of the optional rows, and then
+// those rows.
+func fitted(drawn card.Table, optional []int, width, height int) card.Table {
+	kept := slices.Clone(drawn)
+	for _, i := range optional {
+		shorter := slices.Clone(kept)
+		shorter[i].Detail = ""
+		if lines := len(kept.Lines(width)); lines > height && len(shorter.Lines(width)) < lines {
+			kept = shorter
 		}
 	}
-	slices.Reverse(optional)
-	slices.SortStableFunc(optional, func(a, b int) int { return ended(a).Compare(ended(b)) })
 
-	isBest := func(i int) bool { return slices.Contains(best, rows[i].Label) }
-	beaten := slices.DeleteFunc(slices.Clone(optional), isBest)
-
-	kept := slices.Clone(drawn)
-	for _, i := range slices.Concat(beaten, optional) {
+	for _, i := range optional {
 		if len(kept.Lines(width)) > height {
 			kept = slices.DeleteFunc(kept, func(row card.Row) bool { return row.Label == drawn[i].Label })
 		}
 	}
 	return kept
+}
+
+// optionalRows returns the indexes of the rows that a small table can leave out: first the designs that were not tried,
+// then the oldest, and the best ones last. The latest row stays, with those that it is compared with.
+func optionalRows(rows []experiment.Row, latest experiment.Entry, best []string) []int {
+	var beaten, unbeaten []int
+	for i, row := range slices.Backward(rows) {
+		switch {
+		case i == 0 || row.Label == latest.Row() || row.Label == latest.Base:
+		case slices.Contains(best, row.Label):
+			unbeaten = append(unbeaten, i)
+		default:
+			beaten = append(beaten, i)
+		}
+	}
+
+	ended := func(i int) time.Time { return cmp.Or(rows[i].Trial, &experiment.Trial{}).Ended }
+	byAge := func(a, b int) int { return ended(a).Compare(ended(b)) }
+	slices.SortStableFunc(beaten, byAge)
+	slices.SortStableFunc(unbeaten, byAge)
+	return append(beaten, unbeaten...)
 }
 
 // wholeTable returns all rows of an experiment, and then for each when it was measured, and how its design differs
