@@ -183,8 +183,8 @@ func TestAnEditIsAlsoComparedWithTheDesignThatItStartedFrom(t *testing.T) {
 		`beats %q`:      priced("edit", 0, 0.19),
 		`level with %q`: priced("edit", 55, 0.2),
 
-		`loses to %q: empty reads: 50 %% against 19 %%`:                   priced("edit", 60, 0.5),
-		`neither beats nor loses to %q: empty reads: 50 %% against 19 %%`: priced("edit", 0, 0.5),
+		`loses to %q: empty reads: 50 %% against 19 %%`: priced("edit", 60, 0.5),
+		`neither beats nor loses to %q`:                 priced("edit", 0, 0.5),
 	} {
 		edit.Base = ours
 		assert.Equal(t, fmt.Sprintf(want, ours), table.With(edit).Rows()[2].Versus)

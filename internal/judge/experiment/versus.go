@@ -12,7 +12,7 @@ func (r Ranking) Against(design string) string {
 	case Level:
 		return fmt.Sprintf("level with %q", design)
 	case Mixed:
-		return joined(fmt.Sprintf("neither beats nor loses to %q", design), r.Reason)
+		return fmt.Sprintf("neither beats nor loses to %q", design) // the row shows what each is better in
 	}
 	return ""
 }

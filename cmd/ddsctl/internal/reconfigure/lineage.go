@@ -59,7 +59,7 @@ func (l Lab) trace(ctx context.Context) (lineage trylist.Lineage, err error) {
 	}
 	if own := fingerprint(running, others...); own != fingerprint(given[running.Variant], others...) {
 		lineage.Edit = digest(running.Variant, own)
-		lineage.EditLines = changes(given[running.Variant], running, others...)
+		lineage.EditLines = l.inVariantsFiles(changes(given[running.Variant], running, others...))
 	}
 	for _, e := range running.Format.Experiments {
 		control := given[experiment.Designs(e)[0].Variant]
@@ -69,6 +69,18 @@ func (l Lab) trace(ctx context.Context) (lineage trylist.Lineage, err error) {
 		}
 	}
 	return lineage, nil
+}
+
+// inVariantsFiles attributes lines to the files that the user has edited, if the variant puts those in place of others.
+func (l Lab) inVariantsFiles(lines []trylist.Line) []trylist.Line {
+	for replaced, own := range l.variant().Files {
+		for i, line := range lines {
+			if line.Where == filepath.Base(replaced) {
+				lines[i].Where = filepath.Base(own)
+			}
+		}
+	}
+	return lines
 }
 
 // edits reports whether the running files change one of the author's designs, or make it unreadable.

@@ -67,6 +67,7 @@ func TestOnlyAnEditOfItsOwnFilesChangesTheControl(t *testing.T) {
 	atHome(t)
 	lab, _ := save(t, running(t, "sharded-redis", "eject"), "twemproxy-eject.yml", "timeout: 100", "timeout: 50")
 	require.NotEmpty(t, lab.Setup().Edit)
+	require.Equal(t, "twemproxy-eject.yml", lab.Setup().EditLines[0].Where)
 	require.NotContains(t, lab.Setup().EditedControls, "dead-shard")
 
 	lab, _ = save(t, running(t, lab.Definition.Source, ""), "twemproxy.yml", "timeout: 100", "timeout: 50")
