@@ -1,7 +1,6 @@
 package overview
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -29,7 +28,8 @@ func (t *tryList) tableText(e format.Experiment, width, height, limit int) panel
 
 	text := panelText{title: styled.Bold(title, cell.Title)}
 	notice := styled.Wrapped(cell.Warn, width, t.Lab.Trials.ResetRates(e, entry.Trial))
-	lines := fitted(drawn, optionalRows(rows, entry, best), width, limit-len(notice)-1).Lines(width)
+	untried, optional := optionalRows(rows, entry, best)
+	lines := fitted(drawn, untried, optional, width, limit-len(notice)-1).Lines(width)
 	text.rows, text.omitted = styledLines(lines), len(drawn.Lines(width))-len(lines)
 	text.least = len(text.rows)
 
@@ -124,33 +124,44 @@ func roughly(age time.Duration) string {
 	return fmt.Sprintf("%d days", age/day)
 }
 
-// fitted shortens a table to a height. It first leaves out the lines with the details of the optional rows, and then
-// those rows.
-func fitted(drawn card.Table, optional []int, width, height int) card.Table {
+// fitted shortens a table to a height. It leaves out the designs that were not tried, then the lines with the details
+// of the optional rows, and then those rows. Both lists have indexes.
+func fitted(drawn card.Table, untried, optional []int, width, height int) card.Table {
 	kept := slices.Clone(drawn)
-	for _, i := range optional {
-		shorter := slices.Clone(kept)
-		shorter[i].Detail = ""
-		if lines := len(kept.Lines(width)); lines > height && len(shorter.Lines(width)) < lines {
-			kept = shorter
+	at := func(i int) int {
+		return slices.IndexFunc(kept, func(row card.Row) bool { return row.Label == drawn[i].Label })
+	}
+	shorten := func(indexes []int, change func(t card.Table, at int) card.Table) {
+		for _, i := range indexes {
+			shorter, lines := change(slices.Clone(kept), at(i)), len(kept.Lines(width))
+			if lines > height && len(shorter.Lines(width)) < lines {
+				kept = shorter
+			}
 		}
 	}
 
-	for _, i := range optional {
-		if len(kept.Lines(width)) > height {
-			kept = slices.DeleteFunc(kept, func(row card.Row) bool { return row.Label == drawn[i].Label })
-		}
-	}
+	shorten(untried, withoutRow)
+	shorten(optional, withoutDetail)
+	shorten(optional, withoutRow)
 	return kept
 }
 
-// optionalRows returns the indexes of the rows that a small table can leave out: first the designs that were not tried,
-// then the oldest, and the best ones last. The latest row stays, with those that it is compared with.
-func optionalRows(rows []experiment.Row, latest experiment.Entry, best []string) []int {
+func withoutRow(t card.Table, i int) card.Table { return slices.Delete(t, i, i+1) }
+
+func withoutDetail(t card.Table, i int) card.Table {
+	t[i].Detail = ""
+	return t
+}
+
+// optionalRows returns the indexes of the rows that a small table can leave out. Of those that were tried, the oldest
+// come first, and the best ones last. The latest row stays, with those that it is compared with.
+func optionalRows(rows []experiment.Row, latest experiment.Entry, best []string) (untried, tried []int) {
 	var beaten, unbeaten []int
 	for i, row := range slices.Backward(rows) {
 		switch {
 		case i == 0 || row.Label == latest.Row() || row.Label == latest.Base:
+		case row.Trial == nil:
+			untried = append(untried, i)
 		case slices.Contains(best, row.Label):
 			unbeaten = append(unbeaten, i)
 		default:
@@ -158,11 +169,10 @@ func optionalRows(rows []experiment.Row, latest experiment.Entry, best []string)
 		}
 	}
 
-	ended := func(i int) time.Time { return cmp.Or(rows[i].Trial, &experiment.Trial{}).Ended }
-	byAge := func(a, b int) int { return ended(a).Compare(ended(b)) }
+	byAge := func(a, b int) int { return rows[a].Trial.Ended.Compare(rows[b].Trial.Ended) }
 	slices.SortStableFunc(beaten, byAge)
 	slices.SortStableFunc(unbeaten, byAge)
-	return append(beaten, unbeaten...)
+	return untried, append(beaten, unbeaten...)
 }
 
 // wholeTable returns all rows of an experiment, and then for each when it was measured, and how its design differs
