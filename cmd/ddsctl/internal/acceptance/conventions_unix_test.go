@@ -198,7 +198,7 @@ func tablesFit(t *testing.T, offline []invocation) {
 
 	list := printedIn80Columns(t, "lab", "list")
 	assert.Regexp(t, `\nAmbassadors, chapter 3 .*\n\* sharded-redis +twemproxy spreads keys over three Redis`, list)
-	assert.Regexp(t, `\n  topz +A sidecar(?s:.*)\* marks the short path`, list)
+	assert.Regexp(t, `^\* marks the short path(?s:.*)\n  topz +A sidecar`, list)
 }
 
 func socketsAreUnreachable(t *testing.T, online []invocation) {

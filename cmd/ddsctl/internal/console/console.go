@@ -88,6 +88,10 @@ func (c *Console) Warn(warnings ...string) {
 
 // Terminal returns w's file, and whether w is a terminal.
 func Terminal(w any) (*os.File, bool) {
+	if held, isHeld := w.(*heldOutput); isHeld {
+		return held.terminal, true
+	}
+
 	f, ok := w.(*os.File)
 	return f, ok && term.IsTerminal(int(f.Fd()))
 }

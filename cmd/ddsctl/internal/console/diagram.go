@@ -51,8 +51,8 @@ func (c *Console) look(color bool) theme.Options {
 // Encode returns a canvas as text, in the colours that the terminal on standard output has, or without any.
 func (c *Console) Encode(canvas *cell.Canvas, o theme.Options, color bool) string {
 	look := theme.New(o)
-	if _, ok := Terminal(c.Stdout); ok {
-		look = theme.For(colorprofile.Detect(c.Stdout, os.Environ()), o)
+	if terminal, ok := Terminal(c.Stdout); ok {
+		look = theme.For(colorprofile.Detect(terminal, os.Environ()), o)
 	}
 	look.Palette.Plain = !color
 	return c.FitColors(canvas.Encode(&look.Palette))
@@ -60,11 +60,12 @@ func (c *Console) Encode(canvas *cell.Canvas, o theme.Options, color bool) strin
 
 // FitColors replaces the colours of a text with the nearest ones that the terminal on standard output has.
 func (c *Console) FitColors(text string) string {
-	if _, ok := Terminal(c.Stdout); !ok {
+	terminal, ok := Terminal(c.Stdout)
+	if !ok {
 		return text
 	}
 	var fitted strings.Builder
-	w := colorprofile.Writer{Forward: &fitted, Profile: colorprofile.Detect(c.Stdout, os.Environ())}
+	w := colorprofile.Writer{Forward: &fitted, Profile: colorprofile.Detect(terminal, os.Environ())}
 	_, _ = w.WriteString(text) // a Builder does not fail
 	return fitted.String()
 }

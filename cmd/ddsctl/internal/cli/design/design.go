@@ -87,7 +87,7 @@ func run(ctx context.Context, ws *workspace.Workspace, screen course.Screen, arg
 		return err
 	}
 	if o.brief {
-		return ws.Markdown(b.Page())
+		return ws.Paged(ctx, func() error { return ws.Markdown(b.Page()) })
 	}
 	if o.format != "table" && !o.once {
 		return exit.Usagef("--output %s needs --once", o.format)

@@ -188,12 +188,13 @@ func newKindsCommand(con *console.Console) *cobra.Command {
 			}
 			err := con.Print(kinds, []string{"KIND", "ON", "DOES", "EXAMPLE"}, rows, "EXAMPLE", "ON")
 			if _, ok := console.Terminal(con.Stdout); ok && con.Format == output.Table {
-				con.Say("\n`ddsctl fault inject KIND --help` has an example and the flags of a kind.")
+				con.Tell("\n`ddsctl fault inject KIND --help` has an example and the flags of a kind.")
 			}
 			return err
 		},
 	}
 	command.FormatFlag(cmd, con)
+	command.Paged(cmd, con)
 	return cmd
 }
 

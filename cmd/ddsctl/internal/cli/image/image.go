@@ -43,6 +43,7 @@ func newListCommand(ws *workspace.Workspace) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error { return imageList(cmd.Context(), ws) },
 	}
 	command.FormatFlag(cmd, ws.Console)
+	command.Paged(cmd, ws.Console)
 	return cmd
 }
 
@@ -190,7 +191,9 @@ func newDocsCommand(con *console.Console) *cobra.Command {
 			}
 			return completeImages(cmd, args, word)
 		},
-		RunE: func(_ *cobra.Command, args []string) error { return imageDocs(con, args) },
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return con.Paged(cmd.Context(), func() error { return imageDocs(con, args) })
+		},
 	}
 }
 

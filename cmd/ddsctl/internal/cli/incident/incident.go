@@ -176,5 +176,6 @@ func newListCommand(ws *workspace.Workspace) *cobra.Command {
 		},
 	}
 	command.FormatFlag(cmd, ws.Console)
+	command.Paged(cmd, ws.Console)
 	return cmd
 }

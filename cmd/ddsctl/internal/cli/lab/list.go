@@ -42,6 +42,7 @@ On a terminal, the labs are grouped by chapter, and * marks the short path.`,
 	cmd.Flags().IntSliceVar(&chapters, "chapter", nil, "only list labs of these chapters, such as 3 or 10,11,12")
 	cmd.Flags().IntVar(&asked, "edition", 0, "edition of the book that --chapter refers to, 1 or 2; it is remembered (default: 1)")
 	command.FormatFlag(cmd, con)
+	command.Paged(cmd, con)
 	return cmd
 }
 

@@ -32,6 +32,10 @@ func printByChapter(con *console.Console, entries []labs.Entry) error {
 	}
 
 	var b strings.Builder
+	if slices.ContainsFunc(entries, func(e labs.Entry) bool { return e.ShortPath }) {
+		fmt.Fprint(&b, "* marks the short path: begin with these labs.\n\n")
+	}
+
 	summaryWidth := max(con.Width(con.Stdout)-nameWidth, minSummaryWidth)
 	for _, heading := range headings {
 		fmt.Fprintln(&b, con.Paint(heading, lipgloss.NewStyle().Bold(true)))
@@ -45,9 +49,6 @@ func printByChapter(con *console.Console, entries []labs.Entry) error {
 		fmt.Fprintln(&b)
 	}
 
-	if slices.ContainsFunc(entries, func(e labs.Entry) bool { return e.ShortPath }) {
-		fmt.Fprintln(&b, "* marks the short path: begin with these labs.")
-	}
 	fmt.Fprintln(&b, "`ddsctl lab show LAB` describes a lab, and `ddsctl learn LAB` opens its lesson.")
 	_, err := io.WriteString(con.Stdout, b.String())
 	return err

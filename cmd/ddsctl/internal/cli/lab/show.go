@@ -68,7 +68,6 @@ one of its images (IMAGE/FILE if several have that name).
 In a terminal, the sections Watch and Why appear after you have answered the
 lab's questions, because they contain the answers. --all shows them at once.`,
 		Example: `  ddsctl lab show sharded-redis
-  ddsctl lab show sharded-redis | less
   ddsctl lab show sharded-redis -o json     services, links, workloads, exercises
   ddsctl lab show sharded-redis twemproxy.yml`,
 		Args: command.Positional(cobra.MaximumNArgs(2)),
@@ -118,7 +117,7 @@ func labShow(ctx context.Context, ws *workspace.Workspace, source workspace.Sour
 			guide = study.GuideSoFar(lab, progress.New("", nil))
 		}
 		defer sayProxy(ws, lab)
-		return ws.Markdown(guide)
+		return ws.Paged(ctx, func() error { return ws.Markdown(guide) })
 	}
 	return ws.Markdown(outline(lab))
 }

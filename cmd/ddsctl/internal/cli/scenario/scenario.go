@@ -87,6 +87,7 @@ func newListCommand(con *console.Console) *cobra.Command {
 	}
 	command.LabArgument(cmd)
 	command.FormatFlag(cmd, con)
+	command.Paged(cmd, con)
 	return cmd
 }
 
@@ -130,6 +131,7 @@ func newShowCommand(con *console.Console) *cobra.Command {
 		},
 	}
 	command.FormatFlag(cmd, con)
+	command.Paged(cmd, con)
 	return cmd
 }
 
