@@ -17,7 +17,8 @@ import (
 type recording struct {
 	*experiment.Recorded
 
-	shown int // the index of the trial on display, or -1
+	shown  int  // the index of the trial on display, or -1
+	opened bool // the first frame has been shown
 }
 
 // triedSource is a Source that may replay the recording of an experiment.
@@ -103,7 +104,16 @@ func (t *Trials) show(trial experiment.RecordedTrial) {
 	t.logs[name] = t.logs[name].With(experiment.Entry{Trial: trial.Trial, Diff: trial.Diff})
 }
 
-// AwaitsKey reports whether a recording has reached its first failure or the end of a trial.
+// Open pauses a recording that has just begun at its last moment before the first failure. The figures of earlier
+// moments cover so few requests that they can contradict each other.
+func (t *Trials) Open() {
+	if r := t.recording; r != nil && !r.opened && t.feed.Recorded() {
+		r.opened = true
+		t.feed.PauseBefore(r.Trials[0].Began)
+	}
+}
+
+// AwaitsKey reports whether a recording has reached the end of a trial.
 func (t *Trials) AwaitsKey() bool {
 	r := t.recording
 	if r == nil {
@@ -111,7 +121,7 @@ func (t *Trials) AwaitsKey() bool {
 	}
 
 	ends := func(trial experiment.RecordedTrial) bool { return t.isLastBefore(trial.Ended) }
-	return (t.isLastBefore(r.Trials[0].Began.Add(-leadIn)) && t.latest == "") || slices.ContainsFunc(r.Trials, ends)
+	return slices.ContainsFunc(r.Trials, ends)
 }
 
 // isLastBefore reports whether the moment on display is the last one of a recording that is not later than a time.

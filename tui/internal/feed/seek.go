@@ -55,6 +55,11 @@ func (f *Feed) PlayFrom(t time.Time) tea.Cmd {
 	return f.Toggle()
 }
 
+// PauseBefore pauses a recording at its last Snapshot before a time.
+func (f *Feed) PauseBefore(t time.Time) {
+	f.seek(len(period.Until(f.timeline.all, t.Add(-time.Nanosecond))) - 1)
+}
+
 // Present returns a live lab to the present, so that the user sees the effect of a command.
 func (f *Feed) Present() {
 	if t := &f.timeline; t.paused && t.replay == nil {

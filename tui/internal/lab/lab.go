@@ -150,6 +150,7 @@ func (l *Lab) take(s telemetry.Snapshot) tea.Cmd {
 		if l.Feed.Recorded() && (l.AtResult() || l.Trials.AwaitsKey()) {
 			l.Feed.Pause()
 		}
+		l.Trials.Open()
 	}
 	if playing != nil {
 		playing.Measured.Add(s)

@@ -162,7 +162,7 @@ func (v *View) compose(recent []telemetry.Snapshot, past history) Picture {
 	measured, why := past.lastMeasured()
 	p := v.present(measured)
 	if period := v.covered(); p.Aside == "" && period > 0 && v.before.IsZero() { // the header has a period of its own
-		p.Aside = "last " + figure.Duration(period)
+		p.Aside = "last " + figure.Duration(min(period, past.length()))
 	}
 	if len(measured) < len(past) {
 		p.Aside = "as it was " + ago(past.now().time, measured.now().time)

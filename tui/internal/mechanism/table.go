@@ -224,6 +224,13 @@ func (h history) last(period time.Duration) history {
 	return h[min(len(h.until(h.now().time.Add(-period))), len(h)-1):]
 }
 
+// length returns for how long the tables were measured, in whole seconds.
+func (h history) length() time.Duration {
+	span := h.now().time.Sub(h[0].time)
+	span += span / time.Duration(max(len(h)-1, 1)) // the first table also covers an interval
+	return max(span.Round(time.Second), time.Second)
+}
+
 // source returns the node that has last measured a row, or "".
 func (h history) source(name string) string {
 	for _, t := range slices.Backward(h) {

@@ -284,6 +284,6 @@ func (b *Board) drawStrip(r cell.Region) {
 		r = r.Sub(0, 0, r.W, upper)
 	}
 	box := r.Panel("events", "", false)
-	pane.Events(box, b.filtered(b.Lab.Feed.Events), &b.strip)
+	Events(b.Env, box, b.filtered(b.Lab.Feed.Events), &b.strip)
 	b.Screen.OnMouse(box, nil, screen.ScrollsBack(&b.strip))
 }

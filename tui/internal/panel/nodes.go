@@ -143,5 +143,5 @@ func (n *Nodes) DrawDetail(r cell.Region) {
 		lines := pane.FilterLogs(n.Lab.Feed.Lines, name, n.Filter)
 		pane.Logs(lower.Sub(left, 0, lower.W-left, lower.H).Panel("logs", "", false), lines, &n.logs)
 	}
-	pane.Events(lower.Sub(0, 0, left, lower.H).Panel("events", "", false), events, &n.events)
+	Events(n.Env, lower.Sub(0, 0, left, lower.H).Panel("events", "", false), events, &n.events)
 }

@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -20,7 +21,7 @@ import (
 )
 
 // withoutEngine returns a function that starts ddsctl on a terminal, in a home folder outside the repository.
-func withoutEngine(t *testing.T, home string) func(args ...string) *screen {
+func withoutEngine(t *testing.T, home string, variables ...string) func(args ...string) *screen {
 	binary, err := built()
 	require.NoError(t, err)
 
@@ -31,7 +32,82 @@ func withoutEngine(t *testing.T, home string) func(args ...string) *screen {
 			"HOME=" + home, "XDG_STATE_HOME=" + home, "DOCKER_HOST=" + noEngine(t),
 			"LC_ALL=C.UTF-8", "TERM=xterm", "NO_COLOR=1",
 		}
+		cmd.Env = append(cmd.Env, variables...)
 		return onTerminal(t, cmd, 24, 80)
+	}
+}
+
+// seesOffer waits for the offer of a recording, which must be the only line on the screen.
+func (s *screen) seesOffer(lab string) {
+	s.t.Helper()
+	s.sees(`^Play the recording of ` + lab + `\? .*\[Y/n\]\s*$`)
+}
+
+// busiestShards returns the shard with the most requests according to the links of a frame, and to its bar.
+func busiestShards(t *testing.T, frame string) (onLinks, inBar int) {
+	highest := func(pattern string) (shard int) {
+		found, most := regexp.MustCompile(pattern).FindAllStringSubmatch(frame, -1), 0
+		require.Len(t, found, 3, frame)
+		for i, match := range found {
+			if number, _ := strconv.Atoi(match[1]); number > most {
+				shard, most = i+1, number
+			}
+		}
+		return shard
+	}
+	return highest(`(\d+)/s \S+▶│ hit`), highest(`redis-\d (\d+) %`)
+}
+
+func TestEachPageOfARecordingSaysWhatNeedsALiveLab(t *testing.T) {
+	t.Parallel()
+	s := withoutEngine(t, t.TempDir())("dash", "--replay", "sharded-redis")
+	s.sees("twemproxy")
+
+	s.press("8")
+	s.sees("exercises need a live lab", "ddsctl exercise list sharded-redis")
+	assert.NotRegexp(t, "no exercises|enter: check", s.frame(24, 80))
+
+	s.press("9")
+	s.sees("the lesson cannot start here", "ddsctl learn sharded-redis")
+	assert.NotContains(t, s.frame(24, 80), "Press enter")
+
+	s.press("q")
+	require.Zero(t, s.end())
+}
+
+func TestWithoutAnEngineRecordedTablesAndTheDoctorEndOnUsefulAdvice(t *testing.T) {
+	t.Parallel()
+	start := withoutEngine(t, t.TempDir())
+
+	s := start("experiment", "sharded-redis")
+	s.waitFor(`(?s)comes from a recording.*ddsctl doctor`)
+	assert.Equal(t, exit.Unreachable, s.end())
+	assert.NotContains(t, s.all(), "error:")
+
+	s = start("doctor")
+	s.waitFor("DOCKER_HOST or --host")
+	assert.Equal(t, exit.Unreachable, s.end())
+	assert.NotContains(t, s.all(), "ddsctl doctor")
+}
+
+func TestOnlyLongTextsForPeopleAppearInAPager(t *testing.T) {
+	t.Parallel()
+	home := t.TempDir()
+	printed := func(pager, line string) string {
+		s := withoutEngine(t, home, "PATH="+os.Getenv("PATH"), "PAGER="+pager)(strings.Fields(line)...)
+		require.Zero(t, s.end(), line)
+		return s.all()
+	}
+	const marking = "sed 's/^/paged: /'"
+
+	for _, line := range []string{"lab list", "lab show sharded-redis", "scenario list", "incident list"} {
+		assert.Contains(t, printed(marking, line), "paged: ", line)
+	}
+	for _, line := range []string{"lab list --chapter 3", "lab list -o json"} {
+		assert.NotContains(t, printed(marking, line), "paged: ", line)
+	}
+	for _, pager := range []string{"", "not-installed", "false"} {
+		assert.Contains(t, printed(pager, "lab list"), "sharded-redis", pager)
 	}
 }
 
@@ -40,9 +116,11 @@ func TestWithoutAnEngineTheDashboardOffersARecording(t *testing.T) {
 	start := withoutEngine(t, t.TempDir())
 
 	s := start("dash")
-	s.waitFor(`(?s)no-engine\.sock.*recording of sharded-redis\?`)
+	s.seesOffer("sharded-redis")
 	s.press("\r")
 	s.sees("‖ recording", "twemproxy", "enter try")
+	onLinks, inBar := busiestShards(t, s.frame(24, 80))
+	assert.Equal(t, onLinks, inBar)
 	s.press("\r\r")
 	s.sees("▸ recording", `a fixed ring .* left`)
 	s.press("\x1b[B\r")
@@ -50,11 +128,13 @@ func TestWithoutAnEngineTheDashboardOffersARecording(t *testing.T) {
 	s.press("f")
 	s.sees("needs a live lab")
 	s.press("q")
+	s.waitFor("ddsctl doctor")
 	require.Zero(t, s.end())
 
 	s = start("dash", "topz")
-	s.waitFor(`recording of topz\?`)
+	s.seesOffer("topz")
 	s.press("n\r")
+	s.waitFor(`(?s)error: .*no-engine\.sock.*next: `)
 	assert.Equal(t, exit.Unreachable, s.end())
 	assert.Equal(t, exit.Unreachable, start("dash", "--snapshot", "-").end())
 	assert.Equal(t, exit.Unreachable, start("lab", "up", "topz").end())
@@ -64,7 +144,7 @@ func TestWithoutAnEngineALessonIsRecordedAndEarnsNothing(t *testing.T) {
 	t.Parallel()
 	home := t.TempDir()
 	s := withoutEngine(t, home)("learn", "sharded-redis")
-	s.waitFor(`(?s)no-engine\.sock.*recording of sharded-redis\?`)
+	s.seesOffer("sharded-redis")
 	s.press("\r")
 	s.sees("RECORDING", "twemproxy")
 	s.press("\r\r44\r") // past the introduction and the diagram

@@ -11,6 +11,9 @@ import (
 func (c *Console) Propose(ctx context.Context, question string) bool {
 	_, _ = fmt.Fprintf(c.Stderr, "%s [Y/n] ", question)
 	line, err := c.ReadLine(ctx)
+	if err != nil {
+		_, _ = fmt.Fprintln(c.Stderr) // the user has not ended the line
+	}
 
 	return err == nil && slices.Contains([]string{"", "y", "yes"}, strings.ToLower(strings.TrimSpace(line)))
 }

@@ -85,9 +85,15 @@ func Run(ctx context.Context, ws *workspace.Workspace, o Options) error {
 	}
 
 	r.conclude()
-	if failure := r.print(ws.Console, o.Format); failure != nil || err != nil {
+	failure := r.print(ws.Console, o.Format)
+	if failure == nil && r.Experiments[0].Recorded && embedded.CanReplace(ws.Console, err, lab.Slug) {
+		ws.Say("\n" + embedded.ForLiveLabs)
+		return exit.Status(exit.Code(err))
+	}
+	if failure != nil || err != nil {
 		return errors.Join(err, failure)
 	}
+
 	if r.Verdict == expect.Unknown {
 		return exit.Status(exit.Failed)
 	}

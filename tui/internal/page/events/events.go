@@ -32,6 +32,6 @@ func (p *events) Duplicate() func(page.Page) {
 
 func (p *events) Draw(r cell.Region) {
 	box, shown := p.Screen.Panel(r, "events", ""), p.Shown()
-	pane.Events(box, shown, &p.Scroll)
+	panel.Events(p.Env, box, shown, &p.Scroll)
 	p.OnMouse(p.Screen, box, len(shown))
 }

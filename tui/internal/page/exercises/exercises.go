@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
+	"github.com/ddsctl/ddsctl/tui/internal/panel"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
@@ -30,8 +31,6 @@ type task struct {
 // minTaskHeight is the number of rows below which the exercises page shows only the list.
 const minTaskHeight = 12
 
-const noExercises = "this lab has no exercises"
-
 // New returns the page.
 func New(env page.Env) page.Page { return &exercises{Env: env} }
 
@@ -49,13 +48,21 @@ func (p *exercises) Marked() page.Mark { return page.Mark{Text: p.selected().ID}
 
 func (p *exercises) Shortcuts() []keymap.Binding {
 	open := keymap.On(keymap.Check, func() { p.Tabs.Open(page.Exercises) })
-	return []keymap.Binding{open.If(len(p.Lab.Study.Exercises) > 0).Or(noExercises)}
+	return []keymap.Binding{open.If(len(p.Lab.Study.Exercises) > 0).Or(p.whyNone())}
+}
+
+// whyNone explains an empty list.
+func (p *exercises) whyNone() string {
+	if p.Lab.Feed.Session.Replay {
+		return "exercises need a live lab, and this is a recording"
+	}
+	return "this lab has no exercises"
 }
 
 func (p *exercises) Keys() []keymap.Binding {
 	exist := len(p.Lab.Study.Exercises) > 0
 	return append(p.Motions(p.move),
-		keymap.Run(keymap.Enter, p.check).If(exist).Or(noExercises).Needs(keymap.Live),
+		keymap.Run(keymap.Enter, p.check).If(exist).Or(p.whyNone()).Needs(keymap.Live),
 		keymap.Run(keymap.Check, p.check).If(exist))
 }
 
@@ -86,6 +93,15 @@ func (p *exercises) Status() page.Status {
 }
 
 func (p *exercises) Draw(r cell.Region) {
+	if s := p.Lab.Feed.Session; s.Replay && len(p.Lab.Study.Exercises) == 0 {
+		text := []string{"This is a recording, and exercises need a live lab."}
+		if s.Guide != "" { // the lab is in the catalogue
+			text = append(text, "", "`ddsctl exercise list "+s.Lab+"` lists them.")
+		}
+		panel.Paragraphs(p.Screen.Panel(r, "exercises", ""), text...)
+		return
+	}
+
 	all, chosen, list := p.Lab.Study.Exercises, p.selected(), r
 	if chosen.Text != "" && r.H >= minTaskHeight {
 		list = r.Sub(0, 0, r.W, min(len(all)+3, r.H/2))

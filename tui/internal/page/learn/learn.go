@@ -15,7 +15,6 @@ import (
 	"github.com/ddsctl/ddsctl/tui/internal/panel"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
-	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
 
@@ -91,9 +90,8 @@ func (p *learn) Marked() page.Mark {
 
 // Keys returns the bindings for the time in which no lesson runs.
 func (p *learn) Keys() []keymap.Binding {
-	exists := p.Lessons.Course != nil || p.Lab.Feed.Session.Lesson != nil
 	play := keymap.Run(keymap.Enter, func() tea.Cmd { return p.Lessons.Play(p.Lab.Feed.Session) }).
-		If(exists).Or("there is no lesson: the lab has no guide, or this is a replay")
+		If(p.hasLesson()).Or("there is no lesson: the lab has no guide, or this is a replay")
 
 	keys := slices.Concat([]keymap.Binding{play}, panel.Graph{Env: p.Env}.Keys(),
 		keymap.Both(keymap.Next, keymap.Previous, p.nodes.Next))
@@ -117,7 +115,7 @@ func (p *learn) Draw(r cell.Region) {
 		r = p.drawLive(r, l)
 	}
 	if l == nil {
-		drawInvitation(p.Screen.Panel(r, "learn", ""))
+		panel.Paragraphs(p.Screen.Panel(r, "learn", ""), p.invitation()...)
 		return
 	}
 
@@ -129,17 +127,31 @@ func (p *learn) Draw(r cell.Region) {
 	prompt{p, l}.drawLine(r.Sub(0, r.H-1, r.W, 1))
 }
 
-func drawInvitation(box cell.Region) {
-	text := []string{
-		"Work through this lab step by step: questions before you see the result, the commands of the guide, " +
-			"and why it happens.", "",
-		"The steps and your progress are those of `ddsctl learn`.", "",
-		"Press enter to start or continue.",
+// invitation returns the text for the time in which no lesson runs.
+func (p *learn) invitation() []string {
+	switch s := p.Lab.Feed.Session; {
+	case p.hasLesson():
+		return []string{
+			"Work through this lab step by step: questions before you see the result, the commands of the guide, " +
+				"and why it happens.", "",
+			"The steps and your progress are those of `ddsctl learn`.", "",
+			"Press enter to start or continue.",
+		}
+	case s.Replay && s.Guide != "":
+		return []string{
+			"This is a recording, so the lesson cannot start here.", "",
+			"To take it, press q and run `ddsctl learn " + s.Lab + "`. Without Docker, you predict the results, " +
+				"and then watch them in a recording.",
+		}
+	case s.Replay:
+		return []string{"This is a recording, which has no lesson."}
+	case p.Lab.Absent:
+		return []string{"No lab is open, so there is no lesson."}
 	}
-	for y, line := range pane.Wrap(text, box.W-2) {
-		box.Text(1, y, line, cell.In(cell.Plain), box.W-2)
-	}
+	return []string{"This lab has no guide, so there is no lesson."}
 }
+
+func (p *learn) hasLesson() bool { return p.Lessons.Course != nil || p.Lab.Feed.Session.Lesson != nil }
 
 // drawResult draws a card where a lesson has its lab, and returns the region for the lesson.
 func (p *learn) drawResult(r cell.Region, result *card.Card) cell.Region {

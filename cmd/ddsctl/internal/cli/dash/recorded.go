@@ -109,5 +109,6 @@ func dashOrRecording(
 
 	ws.Say("that was a recording. To predict its results, run `ddsctl learn %s`.", o.replay)
 	ws.Say("`ddsctl dash LAB` plays another lab of `ddsctl lab list`.")
+	ws.Say(embedded.ForLiveLabs)
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -111,7 +112,8 @@ func check(ctx context.Context, ws *workspace.Workspace, noWire bool) error {
 		return ctx.Err()
 	}
 	rows := make([][]string, 0, len(results))
-	for _, r := range results {
+	for i, r := range results {
+		results[i].Next = strings.TrimSuffix(r.Next, "; `ddsctl doctor` checks more") // the advice for other commands
 		rows = append(rows, []string{r.Check, string(r.State), r.Text})
 	}
 	if err := ws.Print(results, []string{"CHECK", "STATE", "FOUND"}, rows); err != nil {

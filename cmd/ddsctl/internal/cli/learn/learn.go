@@ -87,5 +87,6 @@ func orRecording(ctx context.Context, ws *workspace.Workspace, screen course.Scr
 		onward = "`ddsctl learn " + next + "` continues."
 	}
 	ws.Say("that was a recording, so it has earned no points. %s", onward)
+	ws.Say(embedded.ForLiveLabs)
 	return nil
 }
