@@ -43,9 +43,14 @@ type Fault struct {
 
 // matches reports whether the fault affects a name.
 func (f Fault) matches(name string) bool {
-	ok, err := path.Match(f.Name, strings.TrimSuffix(name, "."))
-	return f.Name == "" || err == nil && ok
+	name = strings.TrimSuffix(name, ".")
+	whole, _ := path.Match(f.Name, name) // a malformed pattern matches nothing
+	asWritten, _ := path.Match(f.Name, strings.TrimSuffix(name, podmanDomain))
+	return f.Name == "" || whole || asWritten
 }
+
+// podmanDomain is the search domain of Podman's containers.
+const podmanDomain = ".dns.podman"
 
 // answerTimeout limits how long a name server may take.
 const answerTimeout = 10 * time.Second

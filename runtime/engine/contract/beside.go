@@ -34,11 +34,12 @@ func beside(t *testing.T, w *world) {
 		s.Service.Environment = types.NewMappingWithEquals([]string{"STORE=redis:6379"})
 		s.Service.HealthCheck = &types.HealthCheckConfig{Test: []string{"CMD", "true"}, Interval: &interval}
 	})
-	defer func() { // before the network, which is in use until then
+	side := theirs("side", nil, func(s *engine.ContainerSpec) { s.NetworkMode = "container:" + web })
+	defer func() { // each is in use until the previous one is gone
+		require.NoError(t, w.RemoveContainer(context.Background(), side))
 		require.NoError(t, w.RemoveContainer(context.Background(), web))
 		require.NoError(t, w.RemoveNetwork(context.Background(), outer.ID))
 	}()
-	side := theirs("side", nil, func(s *engine.ContainerSpec) { s.NetworkMode = "container:" + web })
 
 	others, err := w.Others(ctx)
 	require.NoError(t, err)

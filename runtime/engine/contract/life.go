@@ -195,6 +195,41 @@ func killPauseRestart(t *testing.T, w *world) {
 	require.NoError(t, w.RemoveContainer(ctx, id), "a paused container can be removed")
 }
 
+// anyState takes the steps with which a lab is removed.
+func anyState(t *testing.T, w *world) {
+	ctx := t.Context()
+	paused := func(service string) string {
+		id := w.start(service, forever)
+		require.NoError(t, w.PauseContainer(ctx, id))
+		return id
+	}
+
+	restarted := paused("restarted")
+	require.NoError(t, w.RestartContainer(ctx, restarted, &none))
+	require.Equal(t, engine.PhaseRunning, w.inspect(restarted).Phase)
+
+	killed := paused("killed")
+	require.NoError(t, w.KillContainer(ctx, killed, "SIGKILL"))
+
+	crashing := w.start("crashing", "exit 1", func(s *engine.ContainerSpec) { s.Service.Restart = "always" })
+	known := []engine.Phase{engine.PhaseRunning, engine.PhaseRestarting, engine.PhaseExited}
+	for range 10 {
+		require.Contains(t, known, w.inspect(crashing).Phase)
+	}
+
+	for state, id := range map[string]string{
+		"created": w.create("created", forever), "running": restarted, "paused": paused("paused"),
+		"killed while paused": killed, "restarting": crashing,
+	} {
+		require.NoError(t, w.StopContainer(ctx, id, &none), state)
+		w.eventually(state+" has stopped", func() bool { return !w.inspect(id).Running() })
+		require.NoError(t, w.RemoveContainer(ctx, id), state)
+
+		_, err := w.InspectContainer(ctx, id)
+		require.ErrorIs(t, err, engine.ErrNotFound, state)
+	}
+}
+
 func exitByItself(t *testing.T, w *world) {
 	ctx := t.Context()
 	id := w.create("s", "exit 3")

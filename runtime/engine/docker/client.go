@@ -16,6 +16,7 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/containerd/errdefs"
@@ -45,8 +46,9 @@ type Client struct {
 	config   string // folder of Docker's client configuration
 	// environment reads an environment variable.
 	environment func(string) string
-	timeout     time.Duration // see withTimeout
-	identities  *sync.Map     // see identify
+	timeout     time.Duration        // see withTimeout
+	identities  *sync.Map            // see identify
+	podman      atomic.Pointer[bool] // see isPodman
 }
 
 // New prepares a client for the engine. It connects on first use; Ping reports whether an engine answers.

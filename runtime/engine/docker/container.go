@@ -64,6 +64,10 @@ func (c *Client) create(ctx context.Context, spec engine.ContainerSpec, more []m
 		options.HostConfig.NanoCPUs = 0
 	}
 
+	if host := options.HostConfig; hasNoSearchDomain(host) && c.isPodman(ctx) {
+		host.DNSOptions, host.DNSSearch = podmanResolver(host.DNSOptions)
+	}
+
 	created, err := c.api.ContainerCreate(ctx, options)
 	if err != nil {
 		return "", c.wrap(err, "create container %s", spec.Name)
@@ -120,7 +124,10 @@ func (c *Client) StopContainer(ctx context.Context, id string, timeout *time.Dur
 		ctx, answered = c.withTimeout(ctx, *timeout)
 		defer answered(&err)
 	}
-	_, err = c.api.ContainerStop(ctx, id, options)
+	err = c.evenIfPaused(ctx, id, func() error {
+		_, err := c.api.ContainerStop(ctx, id, options)
+		return err
+	})
 	return c.wrap(err, "stop container %s", short(id))
 }
 
@@ -131,7 +138,10 @@ func (c *Client) RestartContainer(ctx context.Context, id string, timeout *time.
 		seconds := int((*timeout + time.Second - 1) / time.Second)
 		options.Timeout = &seconds
 	}
-	_, err := c.api.ContainerRestart(ctx, id, options)
+	err := c.evenIfPaused(ctx, id, func() error {
+		_, err := c.api.ContainerRestart(ctx, id, options)
+		return err
+	})
 	return c.wrap(err, "restart container %s", short(id))
 }
 
@@ -180,10 +190,20 @@ func (c *Client) RemoveContainerOnly(ctx context.Context, id string) error {
 }
 
 func (c *Client) removeContainer(ctx context.Context, id string, options client.ContainerRemoveOptions) error {
-	staging := c.stagingVolume(ctx, id)
+	listed := c.listed(ctx, id)
+	c.killOnPodman(ctx, listed)
+
+	volumes := stagingVolumes(listed)
+	if options.RemoveVolumes && wouldLoseBorrowed(listed) {
+		options.RemoveVolumes, volumes = false, append(volumes, ownVolumes(listed)...)
+	}
+
 	_, err := c.api.ContainerRemove(ctx, id, options)
-	if err == nil && staging != "" {
-		return c.discardVolume(ctx, staging)
+	if err == nil {
+		for _, name := range volumes {
+			err = errors.Join(err, c.discardVolume(ctx, name))
+		}
+		return err
 	}
 	if errdefs.IsNotFound(err) {
 		return nil
@@ -193,6 +213,17 @@ func (c *Client) removeContainer(ctx context.Context, id string, options client.
 		return c.waitRemoved(ctx, id, err)
 	}
 	return c.wrap(err, "remove container %s", short(id))
+}
+
+// listed returns a container's entry in the engine's list, or an empty one if that cannot be read.
+func (c *Client) listed(ctx context.Context, id string) container.Summary {
+	options := client.ContainerListOptions{All: true, Filters: client.Filters{}.Add("id", id)}
+	list, err := c.api.ContainerList(ctx, options)
+	if err != nil || len(list.Items) == 0 {
+		return container.Summary{}
+	}
+
+	return list.Items[0]
 }
 
 func (c *Client) waitRemoved(ctx context.Context, id string, cause error) error {
@@ -232,7 +263,7 @@ func (c *Client) InspectContainer(ctx context.Context, id string) (engine.Contai
 		return engine.Container{}, fmt.Errorf("inspect container %s: %w", short(id), engine.ErrNotFound)
 	}
 	others := list.Items
-	if others[0].HostConfig.NetworkMode == "" {
+	if isFromPodman(others[0]) {
 		all, err := c.api.ContainerList(ctx, client.ContainerListOptions{All: true})
 		if err != nil {
 			return engine.Container{}, c.wrap(err, "inspect container %s", short(id))

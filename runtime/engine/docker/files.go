@@ -2,6 +2,7 @@ package docker
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"maps"
@@ -11,8 +12,11 @@ import (
 	"strings"
 
 	"github.com/containerd/errdefs"
+	"github.com/moby/moby/api/types/container"
 	"github.com/moby/moby/api/types/mount"
+	"github.com/moby/moby/api/types/volume"
 	"github.com/moby/moby/client"
+	"github.com/moby/moby/client/pkg/versions"
 
 	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -30,6 +34,12 @@ const (
 	fillingFolder = "/.ddsctl-filling"
 )
 
+// stagingPrefix begins the name of a staging volume.
+const stagingPrefix = "ddsctl-files-"
+
+// subpathsSince is the first API version that can mount a part of a volume.
+const subpathsSince = "1.45"
+
 // outlives reports whether the contents of a mount outlive its container.
 func outlives(m engine.Mount) bool { return m.Kind != engine.MountTmpfs && m.Source != "" }
 
@@ -46,7 +56,7 @@ func needsStaging(spec engine.ContainerSpec) bool {
 // data, its path begins with that mount's target. The engine mounts shorter paths first.
 func (c *Client) followLinks(ctx context.Context, id string, spec engine.ContainerSpec) ([]engine.File, error) {
 	disposable := userdata.DisposableContainer(engine.Container{Labels: spec.Labels})
-	links := linkResolver{client: c, id: id, known: map[string]string{"/": "/"}}
+	links := linkResolver{client: c, id: id, mounts: spec.Mounts, known: map[string]string{"/": "/"}}
 
 	files := slices.Clone(spec.Files)
 	for _, m := range spec.Mounts {
@@ -68,6 +78,7 @@ func (c *Client) followLinks(ctx context.Context, id string, spec engine.Contain
 type linkResolver struct {
 	client *Client
 	id     string
+	mounts []engine.Mount
 	known  map[string]string
 	err    error
 }
@@ -80,7 +91,10 @@ func (r *linkResolver) resolve(ctx context.Context, name string) string {
 
 	resolved := path.Join(r.resolve(ctx, path.Dir(name)), path.Base(name))
 	result, err := r.client.api.ContainerStatPath(ctx, r.id, client.ContainerStatPathOptions{Path: resolved})
+	isBound := func(m engine.Mount) bool { return m.Kind == engine.MountBind && path.Clean(m.Target) == name }
 	switch {
+	case err != nil && slices.ContainsFunc(r.mounts, isBound) && r.client.isPodman(ctx):
+		// Podman cannot look at a file that is mounted by itself. No other file can be inside it.
 	case err != nil && !errdefs.IsNotFound(err):
 		r.err = r.client.wrap(err, "look for %s in container %s", name, short(r.id))
 	case result.Stat.LinkTarget != "": // the engine has followed the whole chain
@@ -116,39 +130,52 @@ func (c *Client) copyFiles(ctx context.Context, id string, spec engine.Container
 // createStaged creates a container whose files are mounted from a staging volume.
 func (c *Client) createStaged(ctx context.Context, spec engine.ContainerSpec) (id string, err error) {
 	filler := scratch.For(spec)
-	created, err := c.api.VolumeCreate(ctx, client.VolumeCreateOptions{Labels: anonymous(filler).Labels})
+	created, err := c.api.VolumeCreate(ctx, client.VolumeCreateOptions{
+		Name: stagingPrefix + strings.ToLower(rand.Text()), Labels: anonymous(filler).Labels,
+	})
 	if err != nil {
 		return "", c.wrap(err, "create a volume for the configs and secrets of %s", spec.Name)
 	}
-	volume := created.Volume
+	staging := created.Volume
 	defer func() {
 		if err != nil {
-			err = errors.Join(err, c.discardVolume(ctx, volume.Name))
+			err = errors.Join(err, c.discardVolume(ctx, staging.Name))
 		}
 	}()
 
 	// The container mounts the whole volume too, so that the engine knows that it is in use.
-	mounts := []mount.Mount{{Type: mount.TypeVolume, Source: volume.Name, Target: stagingFolder, ReadOnly: true}}
+	mounts := []mount.Mount{{Type: mount.TypeVolume, Source: staging.Name, Target: stagingFolder, ReadOnly: true}}
 	staged := slices.Clone(spec.Files)
 	for i, f := range spec.Files {
 		name := strconv.Itoa(i)
 		staged[i].Path = path.Join(fillingFolder, name)
 
 		over, _ := nesting.Innermost(spec.Mounts, f.Path)
+		file := c.fileOfVolume(staging, name)
+		file.Target, file.ReadOnly = f.Path, over.ReadOnly || (over.Kind == "" && spec.Service.ReadOnly)
+
 		mounts = slices.DeleteFunc(mounts, func(m mount.Mount) bool { return m.Target == f.Path }) // the last one wins
-		mounts = append(mounts, mount.Mount{
-			Type: mount.TypeBind, Source: path.Join(volume.Mountpoint, name), Target: f.Path,
-			ReadOnly: over.ReadOnly || (over.Kind == "" && spec.Service.ReadOnly),
-		})
+		mounts = append(mounts, file)
 	}
 
-	filler.Mounts = []engine.Mount{{Kind: engine.MountVolume, Source: volume.Name, Target: fillingFolder}}
+	filler.Mounts = []engine.Mount{{Kind: engine.MountVolume, Source: staging.Name, Target: fillingFolder}}
 	if err := c.fill(ctx, filler, staged); err != nil {
 		return "", fmt.Errorf("store the configs and secrets of %s: %w", spec.Name, err)
 	}
 	spec.Files = nil
 
 	return c.create(ctx, spec, mounts)
+}
+
+// fileOfVolume returns a mount of one file of a volume, without a target. Only an engine that has no subpaths gets a
+// path in its own data folder, because a desktop engine under WSL looks for that path among the user's files.
+func (c *Client) fileOfVolume(v volume.Volume, name string) mount.Mount {
+	if versions.LessThan(c.api.ClientVersion(), subpathsSince) {
+		return mount.Mount{Type: mount.TypeBind, Source: path.Join(v.Mountpoint, name)}
+	}
+
+	options := &mount.VolumeOptions{Subpath: name, NoCopy: true}
+	return mount.Mount{Type: mount.TypeVolume, Source: v.Name, VolumeOptions: options}
 }
 
 // fill copies files into the volume of a scratch container, because only a container gives access to a volume.
@@ -161,22 +188,23 @@ func (c *Client) fill(ctx context.Context, filler engine.ContainerSpec, files []
 	return errors.Join(c.copyInto(ctx, id, fillingFolder, files), c.discard(ctx, id))
 }
 
-// stagingVolume returns the name of a container's staging volume, or "" if none is known.
-func (c *Client) stagingVolume(ctx context.Context, id string) string {
-	options := client.ContainerListOptions{All: true, Filters: client.Filters{}.Add("id", id)}
-	list, _ := c.api.ContainerList(ctx, options) // at worst, the volume stays until its project is removed
-	for _, s := range list.Items {
-		for _, m := range s.Mounts {
-			if m.Destination == stagingFolder {
-				return m.Name
-			}
+// stagingVolumes returns the name of a container's staging volume, if it has one.
+func stagingVolumes(s container.Summary) []string {
+	for _, m := range s.Mounts {
+		if m.Destination == stagingFolder {
+			return []string{m.Name}
 		}
 	}
 
-	return ""
+	return nil
 }
 
-// discardVolume removes a staging volume, unless another container uses it. ctx may have ended.
+// isStaging reports whether a mount is a staging volume, or a file from one. Those of older versions have no prefix.
+func isStaging(m container.MountPoint) bool {
+	return m.Destination == stagingFolder || strings.HasPrefix(m.Name, stagingPrefix)
+}
+
+// discardVolume removes a volume, unless another container uses it. ctx may have ended.
 func (c *Client) discardVolume(ctx context.Context, name string) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), discardTimeout)
 	defer cancel()

@@ -94,7 +94,7 @@ func (c *Client) limitCPUs(ctx context.Context, id string, nano int64, into *con
 	if err != nil {
 		return c.wrap(err, "inspect container %s", short(id))
 	}
-	if host := inspected.Container.HostConfig; host != nil && host.NanoCPUs == 0 {
+	if host := inspected.Container.HostConfig; host != nil && takesQuota(host) {
 		into.CPUQuota, into.CPUPeriod = quotaFor(nano, host.Resources)
 		return nil
 	}
@@ -112,6 +112,10 @@ func (c *Client) limitCPUs(ctx context.Context, id string, nano int64, into *con
 	}
 	return nil
 }
+
+// takesQuota reports whether a container's CPU limit is changed as a quota. Podman reports a limit in both forms, but
+// ignores a new number of CPUs.
+func takesQuota(host *container.HostConfig) bool { return host.NanoCPUs <= 0 || host.CPUQuota > 0 }
 
 // quotaFor returns the quota and the period for a CPU limit. A period of 0 leaves the container's own unchanged.
 func quotaFor(nano int64, has container.Resources) (quota, period int64) {
@@ -146,7 +150,7 @@ func (c *Client) allCPUs(ctx context.Context) (int64, error) {
 
 // limits returns a container's limits in billionths of a CPU and in bytes, or 0 for no limit. A limit of all CPUs counts as none.
 func (c *Client) limits(ctx context.Context, host *container.HostConfig) (nanoCPUs, memory int64, err error) {
-	nanoCPUs, memory = host.NanoCPUs, max(0, host.Memory)
+	nanoCPUs, memory = max(0, host.NanoCPUs), max(0, host.Memory) // Podman reports a lifted limit as negative
 	if memory >= unlimited {
 		memory = 0
 	}

@@ -26,7 +26,8 @@ func checkVersion(spec engine.ContainerSpec, api string) error {
 		{volume(func(v types.ServiceVolumeConfig) bool {
 			return v.Bind != nil && (v.Bind.Recursive == "writable" || v.Bind.Recursive == "readonly")
 		}), "volumes.bind.recursive", "1.44", "25"},
-		{volume(func(v types.ServiceVolumeConfig) bool { return v.Volume != nil && v.Volume.Subpath != "" }), "volumes.volume.subpath", "1.45", "26"},
+		{volume(func(v types.ServiceVolumeConfig) bool { return v.Volume != nil && v.Volume.Subpath != "" }),
+			"volumes.volume.subpath", subpathsSince, "26"},
 		{network(func(a engine.Attachment) bool { return a.GatewayPriority != 0 }), "networks.gw_priority", "1.48", "28"},
 		{network(func(a engine.Attachment) bool { return a.Interface != "" }), "networks.interface_name", "1.49", "28.1"},
 		{s.Umask != nil, "umask", "1.56", "29.8"},

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/moby/moby/api/types/container"
+
 	"github.com/ddsctl/ddsctl/internal/base/extension"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
@@ -27,4 +29,15 @@ func resolverOf(spec engine.ContainerSpec) (options, domains []string) {
 		domains = []string{"."}
 	}
 	return options, domains
+}
+
+// hasNoSearchDomain reports whether a container asks the engine's name server for short names as they are.
+func hasNoSearchDomain(host *container.HostConfig) bool {
+	return len(host.DNS) == 0 && slices.Equal(host.DNSSearch, []string{"."})
+}
+
+// podmanResolver returns what replaces the result of resolverOf on Podman. Its name server passes on every unknown name
+// outside its own domain, so the C library has to look for short names only there.
+func podmanResolver(own []string) (options, domains []string) {
+	return append(slices.Clone(own), "no-tld-query"), []string{"dns.podman"}
 }

@@ -207,20 +207,20 @@ func containerOf(s container.Summary, others []container.Summary) engine.Contain
 	number, _ := strconv.Atoi(s.Labels[engine.LabelNumber])
 	c := engine.Container{
 		ID: s.ID, Name: containerName(s.Names), Project: s.Labels[engine.LabelProject], Service: s.Labels[engine.LabelService], Number: number,
-		Image: s.Image, ImageID: s.ImageID, ConfigHash: s.Labels[engine.LabelConfigHash], Phase: engine.Phase(s.State),
+		Image: s.Image, ImageID: s.ImageID, ConfigHash: s.Labels[engine.LabelConfigHash], Phase: phaseOf(s.State),
 		ExitCode: exitCode(s.Status), Health: health(s.Status), Created: time.Unix(s.Created, 0), Labels: s.Labels, Addresses: map[string]netip.Addr{},
 	}
 	if id, ok := strings.CutPrefix(s.HostConfig.NetworkMode, "container:"); ok {
 		c.NetworkOf = id
 	}
-	if s.HostConfig.NetworkMode == "" {
+	if isFromPodman(s) {
 		c.NetworkOf, c.Image = podmanNetworkOf(s, others), familiar(c.Image)
 	}
 	if s.NetworkSettings != nil && c.NetworkOf == "" { // Podman repeats the other container's addresses
 		c.Addresses, c.IPv6 = addresses(s.NetworkSettings.Networks)
 	}
 	for _, m := range s.Mounts {
-		if m.Type != mount.TypeVolume || m.Destination == stagingFolder {
+		if m.Type != mount.TypeVolume || isStaging(m) {
 			continue
 		}
 		if c.Volumes == nil {

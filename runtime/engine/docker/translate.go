@@ -29,7 +29,7 @@ func createOptions(spec engine.ContainerSpec) (client.ContainerCreateOptions, []
 	s := spec.Service
 	config := &container.Config{
 		Image: s.Image, Hostname: s.Hostname, Domainname: s.DomainName, User: s.User, WorkingDir: s.WorkingDir,
-		Tty: s.Tty, OpenStdin: s.StdinOpen, StopSignal: s.StopSignal, Labels: spec.Labels,
+		Tty: s.Tty, OpenStdin: s.StdinOpen, StopSignal: s.StopSignal, Labels: withBorrowed(spec),
 		Cmd: s.Command, Entrypoint: s.Entrypoint, Env: environment(s.Environment), Healthcheck: healthcheck(s.HealthCheck),
 	}
 	if s.StopGracePeriod != nil {

@@ -66,7 +66,7 @@ func (c *Client) Detail(ctx context.Context, id string) (engine.Detail, error) {
 	d := engine.Detail{Container: summary}
 	if inspected.State != nil {
 		d.Started, _ = time.Parse(time.RFC3339Nano, inspected.State.StartedAt) // zero if it was never started
-		d.Phase, d.ExitCode = engine.Phase(inspected.State.Status), inspected.State.ExitCode
+		d.Phase, d.ExitCode = phaseOf(inspected.State.Status), inspected.State.ExitCode
 		d.OOMKilled = inspected.State.OOMKilled
 	}
 	host := inspected.HostConfig
@@ -93,6 +93,9 @@ func (c *Client) Detail(ctx context.Context, id string) (engine.Detail, error) {
 		}
 	}
 	for _, m := range inspected.Mounts {
+		if isStaging(m) {
+			continue
+		}
 		bounded := engine.BoundedMount{Mount: engine.Mount{Kind: engine.MountKind(m.Type), Source: m.Name, Target: m.Destination, ReadOnly: !m.RW}}
 		switch m.Type {
 		case "volume":

@@ -3,7 +3,10 @@ package fake
 import (
 	"errors"
 	"io/fs"
+	"os"
 	"path"
+	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -27,9 +30,26 @@ func (e *Engine) mount(b *box, name string) (v *volume, inside string, readOnly 
 	return nil, "", b.spec.Service.ReadOnly
 }
 
+// hostPath returns where a file of the container is on this machine, if it is in a bind mount.
+func hostPath(b *box, name string) (string, bool) {
+	for _, m := range b.spec.Mounts {
+		if rest, ok := strings.CutPrefix(name+"/", path.Clean(m.Target)+"/"); ok && m.Kind == engine.MountBind {
+			return filepath.Join(m.Source, rest), true
+		}
+	}
+	return "", false
+}
+
 // file reads a file of the container. The caller holds the lock.
 func (e *Engine) file(b *box, name string) (engine.File, bool) {
 	name = path.Clean(name)
+	if slices.ContainsFunc(b.spec.Files, func(f engine.File) bool { return path.Clean(f.Path) == name }) {
+		return b.files[name], true // it hides the file of a mount
+	}
+	if source, ok := hostPath(b, name); ok {
+		content, err := os.ReadFile(source)
+		return engine.File{Path: name, Content: content, Mode: 0o644}, err == nil
+	}
 	if v, inside, _ := e.mount(b, name); v != nil {
 		f, ok := v.files[inside]
 		return f, ok

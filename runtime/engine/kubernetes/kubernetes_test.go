@@ -52,6 +52,7 @@ var notHere = []string{
 	"own containers in another tool's project", "select logs by line count, stream and time", "files exist when a container starts",
 	"network addresses and aliases", "an error for a port in use", "volumes outlive containers", "image names and labels",
 	"build an image from a folder", "anonymous volumes can outlive containers",
+	"stop and remove a container in any state", "a file inside a mount", "a mounted folder has this machine's files",
 }
 
 func TestAClusterKeepsItsPartOfTheContract(t *testing.T) {

@@ -3,6 +3,7 @@
 package agent
 
 import (
+	"maps"
 	"net"
 	"net/netip"
 	"os"
@@ -16,10 +17,41 @@ import (
 // Compose file only sets the subnet, but traffic from the host always comes from the bridge's own address.
 func withBridges(t wire.Topology) wire.Topology {
 	t.Networks = slices.Clone(t.Networks)
-	for i := range t.Networks {
-		t.Networks[i] = withBridge(t.Networks[i], interfaceAddresses(t.Networks[i].Bridge))
+	bridges := machineBridges()
+	for i, n := range t.Networks {
+		n.Bridge = bridgeOf(n, bridges)
+		t.Networks[i] = withBridge(n, interfaceAddresses(n.Bridge))
 	}
 	return t
+}
+
+// machineBridges returns the addresses of this machine's bridges, by their names.
+func machineBridges() map[string][]netip.Addr {
+	bridges := map[string][]netip.Addr{}
+	folders, _ := filepath.Glob("/sys/class/net/*/bridge") // the pattern is valid
+	for _, folder := range folders {
+		name := filepath.Base(filepath.Dir(folder))
+		bridges[name] = interfaceAddresses(name)
+	}
+
+	return bridges
+}
+
+// bridgeOf returns the name of a network's bridge. Podman does not report that name, so if no bridge has the one that
+// Docker would choose, it is the bridge with the address of the network's gateway.
+func bridgeOf(n wire.Network, bridges map[string][]netip.Addr) string {
+	if _, exists := bridges[n.Bridge]; exists || n.Bridge == "" {
+		return n.Bridge
+	}
+
+	isGateway := func(address netip.Addr) bool { return slices.Contains(n.Gateways, address) }
+	for _, name := range slices.Sorted(maps.Keys(bridges)) {
+		if slices.ContainsFunc(bridges[name], isGateway) {
+			return name
+		}
+	}
+
+	return n.Bridge
 }
 
 // withBridge adds those addresses to the gateways that belong to the network's subnets.

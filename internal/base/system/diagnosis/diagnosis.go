@@ -71,6 +71,13 @@ var (
 // LacksSpace reports whether an error is about a full disk.
 func LacksSpace(err error) bool { return noSpace.MatchString(err.Error()) }
 
+// noMountSource matches the errors of Docker, Podman and Docker Desktop for a path that they cannot mount.
+var noMountSource = regexp.MustCompile(`bind source path does not exist|statfs .*: no such file or directory|` +
+	`(?i:mounts denied)|is not shared from the host`)
+
+// LacksMountSource reports whether an error is about a bind mount whose source the engine's machine does not have.
+func LacksMountSource(err error) bool { return err != nil && noMountSource.MatchString(err.Error()) }
+
 // RefusesLogin reports whether a pull or build may have failed because of the login that it has sent.
 func RefusesLogin(err error) bool {
 	return err != nil && (expired.MatchString(headline(err)) || refused.MatchString(headline(err)))
