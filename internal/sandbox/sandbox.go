@@ -21,9 +21,9 @@ type Sandbox string
 // folderPrefix is the part of the folder's name that the names of projects do not get.
 const folderPrefix = "ddsctl"
 
-// New creates a sandbox. The caller removes its folder.
-func New() (Sandbox, error) {
-	parent, err := filepath.EvalSymlinks(os.TempDir()) // as the sources of mounts are
+// New creates a sandbox in a folder that the engine sees. The caller removes the sandbox's own folder.
+func New(parent string) (Sandbox, error) {
+	parent, err := filepath.EvalSymlinks(parent) // as the sources of mounts are
 	if err == nil {
 		parent, err = filepath.Abs(parent)
 	}

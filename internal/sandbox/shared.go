@@ -15,7 +15,7 @@ import (
 // Shared describes what a project uses that is not its own, so that a copy would use it too, or would have to do
 // without its contents.
 func Shared(project *types.Project) (shared []string) {
-	s := Sandbox(resolved(os.TempDir())) // the parent of every sandbox
+	s := Sandbox(resolved(os.TempDir())) // the usual parent of a sandbox
 	for name, service := range project.Services {
 		for _, m := range service.Volumes {
 			volume, canChange := project.Volumes[m.Source], !m.ReadOnly || isSocket(m.Source)

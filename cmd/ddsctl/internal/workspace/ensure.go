@@ -170,8 +170,14 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 			return err
 		}
 	}
+	box := sandbox.Sandbox(r.Source.Sandbox)
 	if !r.DryRun {
-		if err := ws.copyMounts(ctx, sandbox.Sandbox(r.Source.Sandbox), spec.Project); err != nil {
+		if err := ws.copyMounts(ctx, box, spec.Project); err != nil {
+			return err
+		}
+	}
+	if mountsAgain := r.Scale == nil && !e.Kept; mountsAgain && !r.DryRun {
+		if err := ws.checkMounts(ctx, box, spec.Project); err != nil {
 			return err
 		}
 	}

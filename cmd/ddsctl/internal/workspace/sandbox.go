@@ -13,6 +13,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/sharing"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/internal/sandbox"
@@ -31,7 +32,7 @@ func (ws *Workspace) InSandbox(ctx context.Context, use func(*Workspace) error) 
 
 	inside := *ws
 	inside.DefaultLab, inside.Named = "", ""
-	if inside.Sandbox, err = sandbox.New(); err != nil {
+	if inside.Sandbox, err = sandbox.New(ws.sharedTemporaryFolder(ctx)); err != nil {
 		return err
 	}
 	defer func() {
@@ -90,16 +91,11 @@ func (ws *Workspace) copyMounts(ctx context.Context, box sandbox.Sandbox, projec
 	return err
 }
 
-// containerRunner is an engine that can run a container to its end.
-type containerRunner interface {
-	RunContainer(ctx context.Context, spec engine.ContainerSpec, stdout, stderr io.Writer) (int, error)
-}
-
 // removeSandboxFolder needs a container for the files that containers have written as other users.
 func (ws *Workspace) removeSandboxFolder(ctx context.Context) error {
 	dir := ws.Sandbox.Path()
 	err := os.RemoveAll(dir)
-	if runner, ok := ws.client.(containerRunner); ok && errors.Is(err, fs.ErrPermission) {
+	if runner, ok := ws.client.(sharing.Runner); ok && errors.Is(err, fs.ErrPermission) {
 		if err = ws.emptySandboxFolder(ctx, runner); err == nil {
 			err = os.RemoveAll(dir)
 		}
@@ -110,7 +106,7 @@ func (ws *Workspace) removeSandboxFolder(ctx context.Context) error {
 	return nil
 }
 
-func (ws *Workspace) emptySandboxFolder(ctx context.Context, runner containerRunner) error {
+func (ws *Workspace) emptySandboxFolder(ctx context.Context, runner sharing.Runner) error {
 	images, err := ws.Supply(ctx)
 	if err != nil {
 		return err

@@ -42,6 +42,7 @@ func NewCommand(con *console.Console) *cobra.Command {
 		newLedgerCommand(),
 		newListeningCommand(con),
 		newLogStoreCommand(),
+		newLookCommand(con),
 		newLoopbackCommand(con),
 		newMySQLHealthCommand(con),
 		newOddLogCommand(),

@@ -26,7 +26,7 @@ func (l *runningLab) runCopy(ctx context.Context, c cases.Case) (err error) {
 		}
 		return running.RequireOwn("pose this case in", "stop the project, so that ddsctl can start the lab itself")
 	}
-	if l.temporary, err = os.MkdirTemp(l.ws.Sandbox.Path(), "ddsctl-"); err != nil { // a sandbox sees its own edits
+	if l.temporary, err = os.MkdirTemp(l.ws.SharedFolder(ctx), "ddsctl-"); err != nil { // a sandbox sees its own edits
 		return err
 	}
 	dir := filepath.Join(l.temporary, running.Slug)

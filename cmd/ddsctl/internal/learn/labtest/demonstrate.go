@@ -91,7 +91,7 @@ func (d *Demonstrator) start(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	if d.temporary, err = os.MkdirTemp("", "ddsctl-lecture-"); err != nil {
+	if d.temporary, err = os.MkdirTemp(t.ws.SharedFolder(ctx), "ddsctl-lecture-"); err != nil {
 		return err
 	}
 	if t.shell, err = shell.New(t.quiet, t.lab.Project.Name); err != nil {

@@ -154,6 +154,8 @@ Request faults:
   - FuzzUnselectedBytesPassUnchanged
   - TestAfterTheWireIsKilledTheLinkWorks
 
+The check of shared folders:
+  - TestTheCheckOfSharedFoldersCanOnlyRead
 Temporary helpers:
   - TestAProgramBesideANodeHasOnlyTheCapabilitiesThatItNeeds
   - TestTheLoopbackHelperCanOnlyReadPackets

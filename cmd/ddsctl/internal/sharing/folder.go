@@ -1,0 +1,52 @@
+package sharing
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"os"
+	"path/filepath"
+
+	"github.com/adrg/xdg"
+
+	"github.com/ddsctl/ddsctl/internal/base/files/witness"
+)
+
+// Folder returns a folder for temporary files that containers will mount. That is the system's temporary folder, unless
+// the engine only sees ddsctl's cache, which is below the home folder. Check reports it if the engine sees neither.
+func (p Probe) Folder(ctx context.Context) string {
+	cache := filepath.Join(xdg.CacheHome, "ddsctl", "copies")
+	for _, folder := range []string{os.TempDir(), cache} {
+		if seen, err := p.seesMarkerIn(ctx, folder); err == nil && seen {
+			return folder
+		}
+	}
+
+	return os.TempDir()
+}
+
+// seesMarkerIn reports whether the engine sees a new file in a folder.
+func (p Probe) seesMarkerIn(ctx context.Context, parent string) (seen bool, err error) {
+	if err := os.MkdirAll(parent, 0o700); err != nil {
+		return false, err
+	}
+	folder, err := os.MkdirTemp(parent, "ddsctl-marker-")
+	if err != nil {
+		return false, err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
+
+	if err := os.WriteFile(filepath.Join(folder, rand.Text()), []byte("marker"), 0o600); err != nil {
+		return false, err
+	}
+	path, err := filepath.EvalSymlinks(folder) // as the sources of mounts are
+	if err == nil {
+		path, err = filepath.Abs(path)
+	}
+	if err != nil {
+		return false, err
+	}
+
+	findings, err := p.ask(ctx, []question{{Path: path, Sample: witness.Sample(path)}})
+	return err == nil && findings[0] == witness.Same, err
+}
