@@ -367,18 +367,18 @@ arm64-test: setup ##[unknown] run the short tests of the packages that depend on
 	.ci/platforms/arm64 $(PKG)
 
 .PHONY: engines-test
-engines-test: setup build ##[unknown] test current Docker, rootless Docker and Podman, and update .ci/platforms/engines.txt (needs root)
-	.ci/platforms/engines
+engines-test: setup build ##[unknown] test current Docker, rootless Docker and two versions of Podman, and update .ci/platforms/engines.txt (ENGINES=podman-current for some; root)
+	.ci/platforms/engines $(ENGINES)
 
 .PHONY: kernels-test
 kernels-test: ##[a few min] measure the wire on kernels like those of Docker Desktop, and update .ci/platforms/kernels.txt (Debian 12, root)
 	.ci/platforms/kernels
 
 # For `make laptop-test`: the parts that .ci/platforms/laptop describes.
-LAPTOP ?= processors swap lid reboot campus
+LAPTOP ?= processors swap lid reboot home campus
 
 .PHONY: laptop-test
-laptop-test: setup build ##[50 min] start every lab with 64 processors, try the faults with swap, close the lid, reboot, and visit a campus (LAPTOP=swap or LABS=topz for less; root)
+laptop-test: setup build ##[55 min] start every lab with 64 processors, try the faults with swap, close the lid, reboot, share only the home folder, and visit a campus (LAPTOP=swap or LABS=topz for less; root)
 	$(SELECTED_LABS) .ci/platforms/laptop $(LAPTOP)
 
 .PHONY: kubernetes-test

@@ -88,10 +88,18 @@ func TestTheReadmeAndTheFirstLabWorkAsTyped(t *testing.T) {
 	}
 }
 
+// newHome returns an empty home folder that the engine sees, even if it is the one of `make laptop-test LAPTOP=home`.
+func newHome(t *testing.T) string {
+	home, err := os.MkdirTemp(os.Getenv("DDSCTL_SHARED_FOLDER"), "home") //nolint:usetesting // it has one parent only
+	require.NoError(t, err)
+	t.Cleanup(func() { require.NoError(t, os.RemoveAll(home)) })
+	return home
+}
+
 // newcomersShell starts bash in an empty home folder, without ddsctl on its PATH. A newcomer has only one lab, so that
 // lab is the default among those of other tests.
 func newcomersShell(t *testing.T, u *user, lab string) *screen {
-	home := t.TempDir()
+	home := newHome(t)
 	require.NoError(t, writeFile(home+"/.bashrc", standIns))
 	makefile, err := filepath.Abs(repository + "Makefile")
 	require.NoError(t, err)
