@@ -110,7 +110,7 @@ func TestWhatMustRemainTrueIsChecked(t *testing.T) {
 			control, trial := try(false, "partial", c.usual), try(true, c.stat, c.own)
 			assert.Equal(t, want, Weigh(e, control, trial).String())
 
-			confirmed, known := Confirms(e, Design{Candidate: format.Candidate{Should: format.EffectHelp}}, control, trial)
+			confirmed, known := Confirms(e, Designs(e)[1], control, trial)
 			assert.Equal(t, c.stat == "partial", known, want)
 			assert.Equal(t, known && (c.own == 0 || c.tradeOff), confirmed, want)
 		}
