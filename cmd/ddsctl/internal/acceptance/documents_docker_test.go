@@ -133,6 +133,7 @@ func TestDocuments(t *testing.T) {
 				env.Setenv("XDG_STATE_HOME", filepath.Join(env.WorkDir, "state"))
 				env.Setenv("XDG_DATA_HOME", filepath.Join(env.WorkDir, "data"))
 				env.Setenv("TERM", "xterm-256color")
+				env.Setenv("PAGER", "") // nobody presses its keys
 				env.Setenv("LC_ALL", "C.UTF-8")
 				env.Defer(func() { // readers remove their own things themselves
 					defer leftNothing(t, client, labOf(title))

@@ -53,6 +53,9 @@ func rowsOf(text string, width int) (rows int) {
 	return rows
 }
 
+// lessOptions make less say how to leave it, and leave its last screen, from which the user can copy a name.
+const lessOptions = "-FX -PsSpace for more, / to search, q to quit"
+
 // page runs the user's pager, and reports whether that has shown the text.
 func (c *Console) page(ctx context.Context, held *heldOutput) bool {
 	words := pagerCommand()
@@ -64,8 +67,7 @@ func (c *Console) page(ctx context.Context, held *heldOutput) bool {
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) } // it then restores the terminal
 	cmd.WaitDelay = time.Second
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = bytes.NewReader(held.Bytes()), held.terminal, c.Stderr
-	// less shows colours, says how to leave it, and leaves its last screen, from which the user can copy a name.
-	cmd.Env = append(os.Environ(), "LESS=-R "+cmp.Or(os.Getenv("LESS"), "-FX -PsSpace for more, / to search, q to quit"))
+	cmd.Env = append(os.Environ(), "LESS=-R "+cmp.Or(os.Getenv("LESS"), lessOptions)) // -R shows colours
 	if !c.ASCII() && os.Getenv("LESSCHARSET") == "" { // the locale may not be installed
 		cmd.Env = append(cmd.Env, "LESSCHARSET=utf-8")
 	}

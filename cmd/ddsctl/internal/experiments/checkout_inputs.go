@@ -157,9 +157,10 @@ func readsRepository(lab *labs.Lab, root string) bool {
 			}
 		}
 
-		isMounted := func(m types.ServiceVolumeConfig) bool { return m.Type == types.VolumeTypeBind && reaches(m.Source) }
-		if slices.ContainsFunc(service.Volumes, isMounted) {
-			return true
+		for _, m := range service.Volumes {
+			if m.Type == types.VolumeTypeBind && reaches(m.Source) {
+				return true
+			}
 		}
 	}
 	return false

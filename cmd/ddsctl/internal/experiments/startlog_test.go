@@ -49,7 +49,7 @@ func TestTheAdviceForARemovedCopyNeedsNothingOfIt(t *testing.T) {
 	for _, c := range []struct{ advice, log, want string }{
 		{"run `ddsctl lab logs db` to see the whole log; then fix the service", "shop.log", kept},
 		{"raise its pids_limit; `ddsctl lab logs db` shows the whole log", "shop.log", "raise its pids_limit; " + kept},
-		{"these are the last lines of the build; check the folder " + folder, "", "these are the last lines of the build"},
+		{"read the lines above; check the folder " + folder, "", "read the lines above"},
 		{"load the image; or build it", "", "load the image; or build it"},
 		{"", "shop.log", kept},
 	} {

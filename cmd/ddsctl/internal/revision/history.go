@@ -90,8 +90,8 @@ func (h history) mergeBase(ctx context.Context, left, right string) (Revision, e
 		return Revision{Commit: base, Name: a.Name + "..." + b.Name}, nil
 	}
 	if h.shallow {
-		return Revision{}, hint.Wrap(exit.Usagef("this shallow clone has no common commit of %s and %s", a.Name, b.Name),
-			"fetch their history: `%s`", h.unshallow())
+		err := exit.Usagef("this shallow clone has no common commit of %s and %s", a.Name, b.Name)
+		return Revision{}, hint.Wrap(err, "fetch their history: `%s`", h.unshallow())
 	}
 	return Revision{}, hint.Wrap(exit.Usagef("%s and %s have no common commit", a.Name, b.Name),
 		"name one commit, such as %s", quote.Word(a.Name))
