@@ -28,11 +28,21 @@ func hasSecondPhase(e format.Experiment) bool { return e.Price != nil && len(e.P
 
 // subjectOf returns what an experiment's figure is about. That of a command is about the lab.
 func subjectOf(e format.Experiment) subject.Subject {
-	value, err := expect.CompileValue(e.Value)
-	if err != nil {
+	value, isValue := valueOf(e)
+	if !isValue {
 		return subject.Subject{}
 	}
 	return value.Subject()
+}
+
+// valueOf returns false for the figure of a command, without the costly search for a typing mistake.
+func valueOf(e format.Experiment) (expect.Value, bool) {
+	if e.Value == "" {
+		return expect.Value{}, false
+	}
+
+	value, err := expect.CompileValue(e.Value)
+	return value, err == nil
 }
 
 // isOfRequests reports whether the figure describes the requests of the traffic client.
@@ -45,7 +55,7 @@ var units = map[expect.Dimension]string{
 
 // unitOf returns the base unit of an experiment's figure. It is "" for a count.
 func unitOf(e format.Experiment) string {
-	if value, err := expect.CompileValue(e.Value); err == nil && units[value.Dimension()] != "" {
+	if value, isValue := valueOf(e); isValue && units[value.Dimension()] != "" {
 		return units[value.Dimension()]
 	}
 	return e.Unit

@@ -45,14 +45,17 @@ type engineer struct {
 	dir, temp string
 }
 
-func newEngineer(t *testing.T, name string) engineer {
+func newEngineer(t *testing.T, name string) engineer { return engineerWith(t, name, "change") }
+
+// engineerWith has another project of testdata/trial.
+func engineerWith(t *testing.T, name, project string) engineer {
 	if _, err := exec.LookPath("git"); err != nil {
 		t.Skip("needs git")
 	}
 	e := engineer{newShopkeeper(t, name), t.TempDir(), t.TempDir()}
 	e.env = append(e.env, "TMPDIR="+e.temp)
 
-	text, err := os.ReadFile("testdata/trial/change.txtar")
+	text, err := os.ReadFile("testdata/trial/" + project + ".txtar")
 	require.NoError(t, err)
 	require.NoError(t, txtar.Write(txtar.Parse([]byte(strings.Replace(string(text), "NAME", e.name, 1))), e.dir))
 	e.git("init", "--quiet")
@@ -120,8 +123,19 @@ func (e engineer) requireUntouched(before []string) {
 // experiment returns what the command prints on both streams.
 func (e engineer) experiment(wantCode int, more ...string) string {
 	e.t.Helper()
+	return e.compare(wantCode, e.line(more...)...)
+}
+
+// declared runs the experiment of the project's lab.yaml, which has a short window.
+func (e engineer) declared(wantCode int, more ...string) string {
+	e.t.Helper()
+	return e.compare(wantCode, append([]string{"experiment", e.dir, "--before", "base"}, more...)...)
+}
+
+func (e engineer) compare(wantCode int, line ...string) string {
+	e.t.Helper()
 	before := e.possessions()
-	out, said, code := e.try(e.line(more...)...)
+	out, said, code := e.try(line...)
 	e.t.Log(said, out)
 
 	require.Equal(e.t, wantCode, code)
@@ -139,6 +153,52 @@ func (e engineer) startProject() {
 	})
 }
 
+const shortExperiment = `version: 1
+title: Orders
+workloads: [{name: users, target: "http://web:8080/orders", arrival: {rate: 20}, timeout: 500ms}]
+experiments:
+  - {name: hung-cache, label: cache hangs, steps: [{inject: [pause, cache]}], window: 2s, figure: errors, value: failed}
+`
+
+func TestAChangeIsProvedOrQuestioned(t *testing.T) {
+	const target = "--target=http://web:8080/"
+	for project, want := range map[string]struct {
+		flags []string
+		code  int
+		says  []string
+	}{
+		"fail-fast": {
+			[]string{"--fault=pause db", target}, exit.Done,
+			[]string{`slowest responses +2[.s].* 3\d\dms`, `Better over`},
+		},
+		"reconnect": {
+			[]string{"--fault=reset web->db", target}, exit.Done,
+			[]string{`recovered after +not in 2\ds.* \d\.\ds`, `again, because it has not recovered`, `Better over`},
+		},
+		"dropped-write": {
+			[]string{"--fault=reset web->db"}, exit.Failed, []string{`POST /reviews`, `confirmed writes may be lost`},
+		},
+		"invented-content": {
+			[]string{"--fault=reset web->db", target}, exit.Failed, []string{`healthy: .*Kettle`, `instead: .*Unknown`},
+		},
+		"login": {nil, exit.Failed, []string{`POST /login, then\sGET\s/products`, `instead: .*Unknown`}},
+	} {
+		t.Run(project, func(t *testing.T) {
+			e := engineerWith(t, project, "change-"+project)
+			changed, err := os.ReadDir(filepath.Join(e.dir, "changed"))
+			require.NoError(t, err)
+			for _, file := range changed {
+				e.commit(file.Name(), e.read("changed/"+file.Name()))
+			}
+
+			said := e.compare(want.code, append([]string{"experiment", e.dir, "--before=base"}, want.flags...)...)
+			for _, pattern := range want.says {
+				require.Regexp(t, pattern, said)
+			}
+		})
+	}
+}
+
 func TestAnExperimentTellsAFixFromACommentAndFromEmptyPages(t *testing.T) {
 	e := newEngineer(t, "change")
 	e.startProject()
@@ -146,15 +206,16 @@ func TestAnExperimentTellsAFixFromACommentAndFromEmptyPages(t *testing.T) {
 
 	e.commit("web/web.conf", withFallback("proxy_pass http://db:8080"))
 	fixed := e.experiment(exit.Done)
-	require.Regexp(t, `(?m)^base \(\w{7}\) .* the control$`, fixed)
-	require.Regexp(t, `(?m)^working tree .*  better$`, fixed)
+	require.Regexp(t, `(?m)^median of \d+ rounds +base \(\w{7}\) +working tree$`, fixed)
+	require.Regexp(t, `Better over \d+ rounds\.`, fixed)
 	require.Contains(t, fixed, "both sides get the same .env")
 
+	e.commit("lab.yaml", shortExperiment)
 	e.commit("web/web.conf", "# This should be faster.\n"+original)
-	require.Regexp(t, `\| working tree \|.*\| no clear difference \|`, e.experiment(exit.Unmet, "-o", "markdown"))
+	require.Regexp(t, `\*\*Failed:\*\* .* No clear difference over`, e.declared(exit.Unmet, "-o", "markdown"))
 
 	e.commit("web/web.conf", withFallback(`return 200 ""`))
-	emptied := e.experiment(exit.Unmet, "-o", "junit")
+	emptied := e.declared(exit.Unmet, "hung-cache", "-o", "junit")
 	require.Contains(t, emptied, `<testsuites tests="1" failures="1" errors="0">`)
 	require.Contains(t, emptied, "worse: responses have ")
 }
@@ -171,7 +232,7 @@ func TestAnInterruptedExperimentLeavesTheProjectAsItWas(t *testing.T) {
 	require.NoError(t, cmd.Start())
 	lines, measuring := bufio.NewScanner(progress), false
 	for !measuring && lines.Scan() {
-		measuring = regexp.MustCompile(`no fault, working tree .*failed requests`).MatchString(lines.Text())
+		measuring = regexp.MustCompile(`no fault, working tree .* failed`).MatchString(lines.Text())
 	}
 	require.True(t, measuring, "the command has ended early")
 
@@ -189,7 +250,7 @@ func TestAFaultThatHurtsNeitherSideGivesNoVerdict(t *testing.T) {
 	out, said, code := e.try("experiment", e.dir, "--before=base", "--fault=pause db", "--target=http://web:8080/")
 	require.Equal(t, exit.Failed, code, said+out)
 	require.Contains(t, out, "The fault hurts neither side")
-	require.Regexp(t, `(?m)^working tree .*  not compared$`, out)
+	require.Contains(t, out, "median of 3 rounds")
 }
 
 func TestAnExperimentStartsNothingThatCannotBeCompared(t *testing.T) {

@@ -1,78 +1,93 @@
 package experiments
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
-	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/revision"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/trials"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/internal/judge/experiment"
+	"github.com/ddsctl/ddsctl/internal/judge/rounds"
 	"github.com/ddsctl/ddsctl/internal/sandbox"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
-// change is the experiment that compares a project's working tree with a revision.
+// change is an experiment that compares a project's working tree with a revision.
 type change struct {
 	Options
+	rounds.Plan
 
-	experiment format.Experiment
-	workloads  []workload.Spec // both sides get the same
+	commit revision.Revision
+	tree   revision.WorkingTree
 }
-
-// side is what the revision or the working tree has done without the fault, and with it.
-type side struct{ healthy, faulty experiment.Trial }
 
 // workingTree is the label of the design with the change.
 const workingTree = "working tree"
 
-// serving is the step that waits until a project has started, even if it has no healthchecks.
-var serving = format.Step{Until: "errors < 50% for 2s", Within: workload.Duration(time.Minute)}
-
-// runChange runs the revision and then the working tree, each as a private copy.
+// runChange compares the revision with the working tree, under the command line's faults or in declared experiments.
 func runChange(ctx context.Context, ws *workspace.Workspace, o Options, after *labs.Lab) (results []result, err error) {
 	if after.IsOriginal() {
 		return nil, hint.Wrap(exit.Usagef("--before needs the folder of a project in Git, and %s is none", o.Ref),
 			"write . or ./%s for a folder", o.Ref)
 	}
+	if o.Faults == nil && len(namesOf(after)) == 0 {
+		return nil, hint.Wrap(exit.Usagef("--before needs --fault, for example --fault 'pause db'"),
+			"or declare an experiment in lab.yaml")
+	}
+
 	commit, err := revision.Find(ctx, after.Source, o.Before)
 	if err != nil {
 		return nil, err
 	}
-	c, err := newChange(o, after, commit)
+	plans, err := plansOf(o, after, commit.Label())
+	if err != nil {
+		return nil, err
+	}
+	tree, err := commit.WorkingTree(ctx)
 	if err != nil {
 		return nil, err
 	}
 
+	for _, plan := range plans {
+		r, err := change{o, plan, commit, tree}.run(ctx, ws, after)
+		if err != nil {
+			return results, err
+		}
+		results = append(results, r)
+	}
+	return results, nil
+}
+
+// run gives each side a sandbox of its own.
+func (c change) run(ctx context.Context, ws *workspace.Workspace, after *labs.Lab) (r result, err error) {
 	err = ws.InSandbox(ctx, func(first *workspace.Workspace) error {
-		before, err := checkOut(ctx, first, o, commit, after)
+		before, err := checkOut(ctx, first, c.Options, c.commit, after)
 		if err != nil {
 			return err
 		}
 		if same, err := before.runsLike(ctx, after); err != nil || same {
-			if same {
-				results = []result{c.undecided(c.sameProblem())}
-			}
+			r = c.undecided(c.sameProblem())
 			return err
 		}
 
-		r, err := c.compare(ctx, ws, first, before.ref)
-		if err == nil {
-			results = []result{r}
-		}
-		return err
+		return ws.InSandbox(ctx, func(second *workspace.Workspace) (err error) {
+			control := &sideCopy{change: c, ws: first, ref: before.ref, label: c.control()}
+			own := &sideCopy{change: c, ws: second, ref: c.Ref, label: workingTree}
+			r, err = c.compare(ctx, newSeries(c.Plan, ws.Progress, control, own))
+			return err
+		})
 	})
-	return results, err
+	return r, err
+}
+
+func (c change) compare(ctx context.Context, s *series) (result, error) {
+	problem, err := s.play(ctx)
+	if err != nil || problem != "" {
+		return c.undecided(problem), err
+	}
+	return c.resultOf(s.verdict, s.sides[0], s.sides[1]), nil
 }
 
 // openSide refuses a project whose copy would not be separate from the user's own things. That comes before the
@@ -93,93 +108,4 @@ func (c change) sameProblem() string {
 		"earlier revision, such as HEAD~1. A service without \"build\" runs the same image on both sides.", c.control())
 }
 
-func (c change) control() string { return c.experiment.Designs[0].Label }
-
-// compare measures the revision in the sandbox that has its files, and then the working tree in another one.
-func (c change) compare(ctx context.Context, ws, first *workspace.Workspace, ref string) (result, error) {
-	control, err := c.measure(ctx, first, ref, c.control())
-	if err != nil {
-		return result{}, err
-	}
-	if problem := control.problem(); problem != "" {
-		return c.undecided(problem), nil
-	}
-
-	var own side
-	err = ws.InSandbox(ctx, func(second *workspace.Workspace) (err error) {
-		own, err = c.measure(ctx, second, c.Ref, workingTree)
-		return err
-	})
-	if err != nil {
-		return result{}, err
-	}
-	if problem := own.problem(); problem != "" {
-		return c.undecided(problem), nil
-	}
-	return c.judge(control, own), nil
-}
-
-// measure starts one side, runs its two trials, and removes it.
-func (c change) measure(ctx context.Context, ws *workspace.Workspace, ref, label string) (s side, err error) {
-	ws.Say("starting a copy of %s", label)
-	request := c.request(ref)
-	request.Adjust = func(lab *labs.Lab) {
-		lab.Format = cmp.Or(lab.Format, &format.Lab{})
-		lab.Format.Workloads = c.workloads
-	}
-	up, err := ws.Ensure(ctx, request)
-	if err != nil {
-		return s, fmt.Errorf("start %s: %w", label, err)
-	}
-
-	if s, err = c.try(ctx, ws, up.Lab.Name, label); err != nil {
-		return s, err
-	}
-	return s, up.Cleanup(ctx) // so that it takes no processor time from the other side
-}
-
-func (c change) try(ctx context.Context, ws *workspace.Workspace, project, label string) (s side, err error) {
-	progress := ws.Progress()
-	defer progress.Close()
-
-	bench, show := trials.On(trials.Connect(ws), project, nil), showOn(progress)
-	run := func(e format.Experiment, spared bool) (experiment.Trial, error) {
-		order := experiment.Order{Experiment: e, Trial: experiment.Trial{Design: label, Spared: spared}}
-		return bench.Try(ctx, order, func(t experiment.Trial) { show(e, t) })
-	}
-
-	healthy := c.experiment
-	healthy.Name, healthy.Label, healthy.Needs = "healthy", "no fault", []format.Step{serving}
-	if s.healthy, err = run(healthy, true); err != nil || !s.healthy.Valid() {
-		return s, err
-	}
-	s.faulty, err = run(c.experiment, false)
-	return s, err
-}
-
-// problem returns why a side has not been measured without the fault, or "".
-func (s side) problem() string {
-	t := s.healthy
-	if t.Valid() {
-		return ""
-	}
-
-	if kinds := errorKinds(t.Seen); t.Began.IsZero() && len(kinds) > 0 {
-		return fmt.Sprintf("Even without the fault, %s fails its requests (%s). Check the target's port and path, "+
-			"and that the project works with empty volumes.", t.Design, strings.Join(kinds, ", "))
-	}
-	return fmt.Sprintf("Without the fault, %s has no result: %s.", t.Design, t.Problem)
-}
-
-// errorKinds returns how requests have failed in the last Snapshot.
-func errorKinds(seen []telemetry.Snapshot) (kinds []string) {
-	if len(seen) == 0 {
-		return nil
-	}
-
-	for _, t := range seen[len(seen)-1].Traffic {
-		kinds = slices.AppendSeq(kinds, maps.Keys(t.Errors))
-	}
-	slices.Sort(kinds)
-	return slices.Compact(kinds)
-}
+func (c change) control() string { return c.Experiment.Designs[0].Label }

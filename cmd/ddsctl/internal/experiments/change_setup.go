@@ -8,10 +8,10 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/explore/setup"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/revision"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/internal/judge/rounds"
 	"github.com/ddsctl/ddsctl/internal/namecheck"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -23,54 +23,59 @@ import (
 // targetRate is the number of requests per second to --target. It is low enough for a development server.
 const targetRate = 20
 
-// The two figures of a change.
-var (
-	failures = format.Price{Figure: "failed requests", Value: "failed"}
-	latency  = format.Price{Figure: "p90 latency", Value: "p90"}
-)
-
-// newChange declares the experiment for a command line. It finds mistakes in that before anything is built.
-func newChange(o Options, lab *labs.Lab, commit revision.Revision) (c change, err error) {
-	control := fmt.Sprintf("%s (%s)", o.Before, commit.Short())
-	if strings.HasPrefix(commit.Commit, o.Before) {
-		control = commit.Short()
+// plansOf returns the experiments for a command line. It finds mistakes in that before anything is built.
+func plansOf(o Options, lab *labs.Lab, control string) (plans []rounds.Plan, err error) {
+	chosen, err := experimentsOf(o, lab)
+	if err != nil {
+		return nil, err
+	}
+	workloads, err := workloadsOf(o, lab)
+	if err != nil {
+		return nil, err
 	}
 
-	c.Options = o
-	c.experiment = withFigures(format.Experiment{
-		Name: "change", Label: strings.Join(o.Faults, " and "), Lasts: true,
-		Designs: []format.Candidate{{Label: control}, {Label: workingTree, Should: format.EffectHelp}},
-	}, failures, latency)
+	for _, e := range chosen {
+		e.Designs = []format.Candidate{{Label: control}, {Label: workingTree, Should: format.EffectHelp}}
+		plans = append(plans, rounds.Plan{Experiment: e, OwnFigure: o.Faults == nil, Workloads: workloads})
+	}
+	return plans, nil
+}
 
+func experimentsOf(o Options, lab *labs.Lab) ([]format.Experiment, error) {
+	if o.Faults == nil {
+		return choose(lab, o)
+	}
+
+	e := format.Experiment{
+		Name: "change", Label: strings.Join(o.Faults, " and "), Figure: "failed requests", Value: "failed",
+	}
 	for _, text := range o.Faults {
 		words := quote.Split(text)
 		if err := checkFault(lab, words); err != nil {
-			return c, exit.AsUsage(fmt.Errorf("--fault %s: %w", quote.Word(text), err))
+			return nil, exit.AsUsage(fmt.Errorf("--fault %s: %w", quote.Word(text), err))
 		}
-		c.experiment.Steps = append(c.experiment.Steps, format.Step{Inject: words})
+		e.Steps = append(e.Steps, format.Step{Inject: words})
 	}
+	return []format.Experiment{e}, nil
+}
 
+// workloadsOf returns the traffic that both sides get.
+func workloadsOf(o Options, lab *labs.Lab) ([]workload.Spec, error) {
 	if o.Target == "" {
-		if c.workloads, err = setup.DeclaredTraffic(lab); err != nil {
-			return c, hint.Wrap(exit.Usagef("--before needs --target, because %s has no workloads", lab.Slug),
+		workloads, err := setup.DeclaredTraffic(lab)
+		if err != nil {
+			return nil, hint.Wrap(exit.Usagef("--before needs --target, because %s has no workloads", lab.Slug),
 				"add the URL that users request: --target %s", setup.Entrance(lab))
 		}
-		return c, nil
+		return workloads, nil
 	}
 
 	if err := checkTarget(lab, o.Target); err != nil {
-		return c, exit.AsUsage(fmt.Errorf("--target: %w", err))
+		return nil, exit.AsUsage(fmt.Errorf("--target: %w", err))
 	}
 	users := workload.Spec{Name: "users", Target: workload.Targets{o.Target}}
 	users.Arrival.Rate = targetRate
-	c.workloads = []workload.Spec{users.FollowDemand()}
-	c.experiment.About = fmt.Sprintf("%d requests per second to %s", targetRate, users.Redacted().Target[0])
-	return c, nil
-}
-
-func withFigures(e format.Experiment, gain, price format.Price) format.Experiment {
-	e.Figure, e.Value, e.Price = gain.Figure, gain.Value, &price
-	return e
+	return []workload.Spec{users.FollowDemand()}, nil
 }
 
 // checkFault checks the words of a fault, and that the lab has its nodes.

@@ -29,6 +29,7 @@ type Options struct {
 	Format string
 
 	// Before is the Git revision that the working tree is compared with, under the Faults and requests to the Target.
+	// Without Faults, the two are compared in the experiments of lab.yaml.
 	Before string
 	Faults []string
 	Target string
@@ -43,10 +44,8 @@ func (o Options) check() error {
 	case o.Before == "" && (o.Faults != nil || o.Target != ""):
 		return hint.Wrap(exit.Usagef("--fault and --target need --before"),
 			"name the revision without your change: --before HEAD if you have not committed it")
-	case o.Before != "" && o.Name != "":
-		return exit.Usagef("give either the name of an experiment or --before, not both")
-	case o.Before != "" && o.Faults == nil:
-		return exit.Usagef("--before needs --fault, for example --fault 'pause db'")
+	case o.Faults != nil && o.Name != "":
+		return exit.Usagef("give either the name of an experiment or --fault, not both")
 	}
 	return nil
 }

@@ -24,6 +24,9 @@ func (r report) markdown() string {
 
 		blocks = append(blocks, "### "+escaped(r.Lab+", "+e.heading), escaped(e.About), e.markdownTable(),
 			escaped(e.Problem), strings.Join(verdicts, "\n"), escaped(e.Worth))
+		if e.Change != nil {
+			blocks = append(blocks, e.Change.markdownNotes()...)
+		}
 	}
 
 	blocks = slices.DeleteFunc(blocks, func(block string) bool { return block == "" })
@@ -33,6 +36,9 @@ func (r report) markdown() string {
 func (r result) markdownTable() string {
 	if len(r.Designs) == 0 {
 		return ""
+	}
+	if r.Change != nil {
+		return r.Change.markdownTable()
 	}
 
 	row := func(label, figure, price, outcome string) string {
@@ -49,6 +55,41 @@ func (r result) markdownTable() string {
 		lines = append(lines, row(escaped(d.Label), d.Figure.markdown(), d.Price.markdown(), escaped(d.Outcome)))
 	}
 	return strings.Join(lines, "\n")
+}
+
+func (c *changeReport) markdownTable() string {
+	var lines []string
+	for i, row := range c.rows() {
+		for at, text := range row {
+			row[at] = escaped(text)
+		}
+
+		lines = append(lines, "| "+strings.Join(row[:], " | ")+" |")
+		if i == 0 {
+			lines = append(lines, "| --- | ---: | ---: | --- |")
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+func (c *changeReport) markdownNotes() (blocks []string) {
+	for _, n := range c.Notes {
+		blocks = append(blocks, escaped(n.Text), codeBlock(n.Example...))
+	}
+	return append(blocks, escaped(c.provenance()), codeBlock(c.Command))
+}
+
+// codeBlock returns lines that Markdown shows as they are, or "". Their fence is longer than any inside them.
+func codeBlock(lines ...string) string {
+	if len(lines) == 0 {
+		return ""
+	}
+
+	text, fence := output.Plain(strings.Join(lines, "\n")), "```"
+	for strings.Contains(text, fence) {
+		fence += "`"
+	}
+	return fence + "\n" + text + "\n" + fence
 }
 
 func (a *amount) markdown() string {

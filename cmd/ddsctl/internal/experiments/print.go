@@ -50,6 +50,9 @@ func (r result) tell(con *console.Console) {
 	if len(r.drawn) > 0 {
 		con.Tell("\n%s", con.Table(r.drawn))
 	}
+	if r.Change != nil && len(r.Designs) > 0 {
+		con.Tell("\n%s", r.Change.table(con.Width(con.Stdout)))
+	}
 
 	con.Tell("")
 	paragraph("", "", r.Problem)
@@ -58,6 +61,9 @@ func (r result) tell(con *console.Console) {
 		paragraph("   ", "   ", d.Why)
 	}
 	paragraph("", "", r.Worth)
+	if r.Change != nil {
+		r.Change.tellNotes(con, paragraph)
+	}
 }
 
 // asRuns returns a run for each experiment, with an expectation for each design except the control.
@@ -72,7 +78,7 @@ func (r report) asRuns() (runs []record.Record) {
 		for _, d := range e.Designs[min(1, len(e.Designs)):] {
 			run.Expectations = append(run.Expectations, expect.Result{
 				Text: d.claim(), Verdict: d.Verdict, Expected: "it to " + d.Should, Measured: d.measured,
-				Why: strings.TrimSpace(strings.Join([]string{d.Outcome, d.Why, e.Problem}, "\n")),
+				Why: strings.TrimSpace(strings.Join([]string{d.Outcome, d.Why, e.Problem, e.Change.plain()}, "\n")),
 			})
 		}
 		runs = append(runs, run)

@@ -4,9 +4,11 @@ import (
 	"bytes"
 	"encoding/xml"
 	"html"
+	"math"
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	"github.com/yuin/goldmark"
@@ -16,6 +18,22 @@ import (
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
+
+// measured returns a trial of 200 requests. A p90 of 0 was not measured.
+func measured(design string, failed, p90 float64) experiment.Trial {
+	users := experiment.Users{
+		Workload: "users", Paced: true, Requests: 200, Unserved: uint64(failed), P50: p90, P75: p90, P90: p90, P99: p90,
+	}
+	t := experiment.Trial{Design: design, Ended: time.Unix(1, 0), Result: experiment.Result{
+		Value: failed, Noise: 3 * math.Sqrt(failed), Requests: 200, Failed: uint64(failed),
+		Service: &experiment.Service{Users: []experiment.Users{users}},
+		Price:   &experiment.Result{Value: p90, Noise: 0.003, Requests: 200},
+	}}
+	if p90 == 0 {
+		t.Price.Problem = "nothing was measured"
+	}
+	return t
+}
 
 var hostileTexts = []string{
 	"a|b <img src=x> </td>", "*a* _b_ ~~c~~ `d` \\", "[a](http://b.example) www.c.example", "# a &amp; ]]>", "- a",

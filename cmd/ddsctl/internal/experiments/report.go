@@ -37,6 +37,8 @@ type result struct {
 	Designs []design `json:"designs"` // starting with the control
 	// Worth says when the price is worth paying.
 	Worth string `json:"worth,omitempty"`
+	// Change is set if the working tree was compared with a revision.
+	Change *changeReport `json:"change,omitempty"`
 
 	heading      string
 	priceHeading string

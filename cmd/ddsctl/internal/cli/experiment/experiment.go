@@ -23,9 +23,11 @@ It works on a private copy, so your running lab and your files stay as they are.
 Without a container engine, it prints the recorded table of a catalogue lab.
 
 With --before, it tests a change to a Compose project in Git. That revision is
-the control, and the working tree is the design. Each is built and started with
-new volumes, and measured without and with the fault. The figures are failed
-requests and latency. Guardrails notice other harm, such as empty responses.
+the control, and the working tree is the design. Both are built and started with
+new volumes, and go through at least five rounds of fault, healing and recovery.
+A difference only counts if it exceeds the spread between the rounds. The
+figures are failed requests, the slowest responses and the time to recover.
+Without --fault, the two are compared in the experiments of lab.yaml.
 
 The exit code is 0 if each design has done what it should, 4 if one has not, and
 1 if the experiment could not tell. A change should help.`,
