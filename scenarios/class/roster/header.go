@@ -118,6 +118,8 @@ type layout struct {
 	known   int  // number of columns with a known heading
 	canvas  bool // Canvas has written the table
 	columns map[role][]int
+	// headings are in plain form. Those of columns with marks are "".
+	headings []string
 }
 
 // width returns the number of headings.
@@ -152,6 +154,7 @@ func layoutAt(t table, header int) *layout {
 	}
 	l := &layout{table: t, header: header, canvas: fromCanvas(texts, t.rows[header+1:]), columns: map[role][]int{}}
 	l.hideMarks(texts)
+	l.headings = texts
 	vague := map[role][]int{} // used only if no other column has the role
 	for at, text := range texts {
 		r, ok := meaning(text)

@@ -60,6 +60,11 @@ func TestAFileIsReadRightOrTheMessageNamesTheCause(t *testing.T) {
 	}
 }
 
+func ignored(heading string) string {
+	return fmt.Sprintf("\nthese columns were ignored: %q; to import one, give it the heading Student number, Login, "+
+		"E-mail or Group", heading)
+}
+
 func TestOtherFormsOfTheSameMistakes(t *testing.T) {
 	for file, want := range map[string]string{
 		// Quotes.
@@ -68,7 +73,7 @@ func TestOtherFormsOfTheSameMistakes(t *testing.T) {
 		"Name,Number\n\"Ada,1\nAlan\",2\n":                    oneBad + "line 2: " + openQuote,
 		"Ada\n\"Alan\nGrace\n":                                oneBad + "line 2: " + openQuote,
 		"\"Autumn\nName,Number\nAda,1\n":                      oneBad + "line 1: " + openQuote,
-		"Name,Number,Note\nAda,1,\"two,\nlines\"\nAlan,2,\n":  "Ada/1 + Alan/2",
+		"Name,Number,Note\nAda,1,\"two,\nlines\"\nAlan,2,\n":  "Ada/1 + Alan/2" + ignored("Note"),
 		"Name,Number\n\"Lovelace,\nAda\",1\n":                 "Ada Lovelace/1",
 		"Name,Number\nRobert \"Bob\" Kahn,1\n'Ada't,\"2\"\n":  "Robert \"Bob\" Kahn/1 + 'Ada't/2",
 		"Name, Number\n\"Ada Lovelace\", \"01\"\nAlan, '02\n": "Ada Lovelace/01 + Alan/02",
@@ -82,8 +87,8 @@ func TestOtherFormsOfTheSameMistakes(t *testing.T) {
 		",Name\n0,Ada\n1,Alan\n":                   "Ada/ + Alan/",
 		"#\tName\n1\tAda\n":                        "Ada/",
 		"1. Ada\n2) Alan\n- Grace\n":               "Ada/ + Alan/ + Grace/",
-		"Number,Name,Student ID\n1,Ada,1815\n":     "Ada/1815",
-		"Number,Name,Matrikel (Uni)\n1,Ada,1815\n": "Ada/1815",
+		"Number,Name,Student ID\n1,Ada,1815\n":     "Ada/1815" + ignored("Number"),
+		"Number,Name,Matrikel (Uni)\n1,Ada,1815\n": "Ada/1815" + ignored("Number"),
 		// Numbers.
 		"Name,Number\nAda,-\nAlan,-\nGrace,n/a\nKay,#N/A\n": "Ada/ + Alan/ + Grace/ + Kay/",
 		"Name,Number\nAda,1815.0\nAlan,1E5\n":               "Ada/1815 + Alan/1E5",

@@ -40,8 +40,8 @@ func Read(file []byte) ([]class.Listed, error) {
 	return list, err
 }
 
-// ReadWithNotes is like [Read], and also returns what the user should check: a guessed encoding, and the lines and
-// sheets that were left out.
+// ReadWithNotes is like [Read], and also returns what the user should check: a guessed encoding, and the columns,
+// lines and sheets that were left out.
 func ReadWithNotes(file []byte) (list []class.Listed, notes []string, err error) {
 	if len(file) > MaxFile {
 		return nil, nil, hint.Wrap(fmt.Errorf("the file has more than %d MB", MaxFile>>20), shorten)
@@ -52,6 +52,7 @@ func ReadWithNotes(file []byte) (list []class.Listed, notes []string, err error)
 		return nil, nil, err
 	}
 	for _, l := range layouts {
+		r.noteIgnored(l)
 		r.add(l, len(layouts) > 1)
 	}
 	if list, err = r.students(); err != nil {
@@ -91,8 +92,6 @@ func (r *reading) layouts(file []byte) ([]*layout, error) {
 
 var errEmpty = errors.New("the list has headings, but no students")
 
-var errHeadings = hint.Wrap(errors.New("no line of the file has the headings of a list of students"), "add a first line with headings such as: Name,Number,E-mail,Group")
-
 // ofText returns the table with the separator that gives most known headings, and then most columns.
 func (r *reading) ofText(file []byte) ([]*layout, error) {
 	const saveAsUTF8 = "save it as CSV UTF-8 or .xlsx"
@@ -119,7 +118,7 @@ func (r *reading) ofText(file []byte) ([]*layout, error) {
 	}
 	for _, t := range tables {
 		if !onlyNames(t) || len(t.rows) == 0 {
-			return nil, errHeadings
+			return nil, noHeadings(tables)
 		}
 	}
 	return []*layout{namesLayout(tables[0])}, nil
@@ -147,7 +146,7 @@ func (r *reading) ofWorkbook(file []byte) ([]*layout, error) {
 		}
 		i := slices.IndexFunc(tables, func(t table) bool { return len(t.rows) > 0 })
 		if i < 0 || !onlyNames(tables[i]) {
-			return nil, errHeadings
+			return nil, noHeadings(tables)
 		}
 		best = namesLayout(tables[i])
 		found[i] = best
