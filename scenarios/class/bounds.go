@@ -47,6 +47,7 @@ func (s Submission) Check() error {
 	bad := func(format string, args ...any) error {
 		return fmt.Errorf("%w submission: %s", ErrMalformed, fmt.Sprintf(format, args...))
 	}
+	pieces := len(s.Evidence) + len(s.Parts) + len(s.Attempts)
 	switch {
 	case s.Version != Version:
 		return bad("version %d is not supported; this server supports version %d", s.Version, Version)
@@ -58,8 +59,8 @@ func (s Submission) Check() error {
 		return bad("no exercises")
 	case len(s.Exercises) > MaxExercises:
 		return bad("%d exercises; the maximum is %d", len(s.Exercises), MaxExercises)
-	case len(s.Evidence)+len(s.Parts) > MaxEvidence:
-		return bad("%d pieces of evidence; the maximum is %d", len(s.Evidence)+len(s.Parts), MaxEvidence)
+	case pieces > MaxEvidence:
+		return bad("%d pieces of evidence; the maximum is %d", pieces, MaxEvidence)
 	}
 	for id, e := range s.Exercises {
 		switch {
@@ -110,6 +111,15 @@ func (s Submission) Check() error {
 			return bad("%s: %d bytes of evidence; the range is 1 to %d", id, len(e.Gzip), MaxEvidenceBytes)
 		}
 	}
+	for id, e := range s.Attempts {
+		_, known := s.Exercises[id]
+		switch {
+		case !known || !sumPattern.MatchString(e.Digest):
+			return bad("the attempt at %.80q lacks its exercise or its digest", id)
+		case len(e.Gzip) == 0 || len(e.Gzip) > MaxEvidenceBytes:
+			return bad("%s: %d bytes of source; the range is 1 to %d", id, len(e.Gzip), MaxEvidenceBytes)
+		}
+	}
 	return nil
 }
 
@@ -128,8 +138,20 @@ func (s Submission) Record(student string, received time.Time) (Record, error) {
 	return Record{
 		Student: student, Received: received, Digest: hex.EncodeToString(sum[:]),
 		Key: s.Key, Lab: s.Lab, Time: s.Time, Exercises: s.Exercises, Answers: s.Answers,
-		Stored: stored, Import: imported,
+		Attempts: digestsOf(s.Attempts), Stored: stored, Import: imported,
 	}, nil
+}
+
+func digestsOf(pieces map[string]Evidence) map[string]string {
+	if len(pieces) == 0 {
+		return nil
+	}
+
+	digests := map[string]string{}
+	for id, e := range pieces {
+		digests[id] = e.Digest
+	}
+	return digests
 }
 
 func round(v float64) float64 { return math.Round(v*100) / 100 }

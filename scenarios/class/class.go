@@ -68,6 +68,9 @@ type Submission struct {
 	Answers map[string][]Answer `json:"answers,omitempty"`
 	// Parts is the evidence of tasks that are done only in part, by exercise. Older versions leave it out.
 	Parts map[string]Evidence `json:"parts,omitempty"`
+	// Attempts has the source of the last attempt at tasks that are not passed yet, by exercise. It earns no points,
+	// and a class keeps only the newest one. Older versions leave it out.
+	Attempts map[string]Evidence `json:"attempts,omitempty"`
 	// Import is set by the instructor, if the submission is from a file. It is no part of the Record's digest.
 	Import *Import `json:"import,omitempty"`
 }
@@ -114,6 +117,8 @@ type Record struct {
 	Time      time.Time           `json:"time"`
 	Exercises map[string]Exercise `json:"exercises"`
 	Answers   map[string][]Answer `json:"answers,omitempty"`
+	// Attempts has the digests of the submission's Attempts.
+	Attempts map[string]string `json:"attempts,omitempty"`
 	// Stored is when the class stored the record, by its own clock. It is zero in the records of older versions.
 	Stored time.Time `json:"stored,omitzero"`
 	// Import is set if the submission is from a file. Received is then by the student's clock.
@@ -128,11 +133,13 @@ type Receipt struct {
 	Received time.Time `json:"received"`
 	Passed   int       `json:"passed"`
 	Points   float64   `json:"points"`
+	// Attempts is the number of the submission's Attempts. An older server keeps none.
+	Attempts int `json:"attempts,omitempty"`
 }
 
 // Receipt returns the receipt for a record.
 func (r Record) Receipt() Receipt {
-	out := Receipt{Key: r.Key, Lab: r.Lab, Received: r.Received}
+	out := Receipt{Key: r.Key, Lab: r.Lab, Received: r.Received, Attempts: len(r.Attempts)}
 	for _, e := range r.Exercises {
 		out.Points += e.Points
 		if e.Passed != nil {

@@ -77,21 +77,31 @@ type SetMark struct {
 	Reason string `json:"reason"`
 	// Time is when it was set, or zero in older classes. The server sets it.
 	Time time.Time `json:"time,omitzero"`
+	// Comment, unless it is nil, makes this a comment on the student's work, which changes no points. It replaces an
+	// earlier comment, and an empty one only removes that.
+	Comment *string `json:"comment,omitempty"`
 }
 
-// maxReason is the maximum number of characters in the reason for a mark.
-const maxReason = 200
+// The maximum numbers of characters in the reason for a mark, and in a comment.
+const maxReason, maxComment = 200, 1000
 
-// Check returns an error if the points or the reason are invalid.
+// Check returns an error if the points, the reason or the comment are invalid.
 func (m SetMark) Check() error {
-	unprintable := func(r rune) bool { return !printable(r) }
 	switch {
+	case m.Comment != nil:
+		return checkLine("comment", *m.Comment, maxComment)
 	case math.IsNaN(m.Points) || m.Points < 0 || m.Points > float64(m.Worth):
 		return fmt.Errorf("%s/%s cannot get %g points; the range is 0 to %d", m.Lab, m.Exercise, m.Points, m.Worth)
 	case strings.TrimSpace(m.Reason) == "":
 		return fmt.Errorf("a grade for %s/%s needs a reason", m.Lab, m.Exercise)
-	case utf8.RuneCountInString(m.Reason) > maxReason || strings.ContainsFunc(m.Reason, unprintable):
-		return fmt.Errorf("the reason must be one line of at most %d printable characters", maxReason)
+	}
+	return checkLine("reason", m.Reason, maxReason)
+}
+
+func checkLine(what, text string, maxLength int) error {
+	unprintable := func(r rune) bool { return !printable(r) }
+	if utf8.RuneCountInString(text) > maxLength || strings.ContainsFunc(text, unprintable) {
+		return fmt.Errorf("the %s must be one line of at most %d printable characters", what, maxLength)
 	}
 	return nil
 }

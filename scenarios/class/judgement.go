@@ -51,4 +51,6 @@ type Judgement struct {
 	Measured string `json:"measured,omitempty"`
 	// Source reports whether the evidence contains the source of a program.
 	Source bool `json:"source,omitempty"`
+	// LeftOut names the files of that source whose text is missing, with the reasons. It is "" if there are none.
+	LeftOut string `json:"left_out,omitempty"`
 }

@@ -65,7 +65,7 @@ type Evidence struct {
 	Checks []Sample `json:"checks,omitempty"`
 	// Files are fingerprints of the edited files of a task with files. SolutionChanged compares them.
 	Files map[string]string `json:"files,omitempty"`
-	// Source has the learner's files that passed a task or a stage. Read it with SourceIn, which checks its limits.
+	// Source has the learner's files of this attempt at a task or a stage. SourceIn reads it, and checks its limits.
 	Source []SourceFile `json:"source,omitempty"`
 }
 
@@ -90,9 +90,11 @@ type Sample struct {
 	Ran    bool   `json:"ran,omitempty"`
 	Exit   int    `json:"exit,omitempty"`
 	Output string `json:"output,omitempty"`
-	// Lines is the text of a file, if the check reads one.
-	Read bool   `json:"read,omitempty"`
-	File string `json:"file,omitempty"`
+	// File is the text of a file, if the check reads one. If ExcerptOf names that file, File has only the part that
+	// decides the check.
+	Read      bool   `json:"read,omitempty"`
+	File      string `json:"file,omitempty"`
+	ExcerptOf string `json:"excerpt_of,omitempty"`
 	// History contains the events of a history, if one was recorded.
 	Recorded bool            `json:"recorded,omitempty"`
 	History  []history.Event `json:"history,omitempty"`

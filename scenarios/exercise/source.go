@@ -18,10 +18,12 @@ type SourceFile struct {
 	Text string `json:"text,omitempty"`
 	// Omitted is why the text is missing, or "".
 	Omitted string `json:"omitted,omitempty"`
+	// Encoding is the one that the text was converted from, or "" for a file in UTF-8.
+	Encoding string `json:"encoding,omitempty"`
 }
 
 // Size returns the number of bytes that count towards MaxSource.
-func (f SourceFile) Size() int { return len(f.Name) + len(f.Text) + len(f.Omitted) }
+func (f SourceFile) Size() int { return len(f.Name) + len(f.Text) + len(f.Omitted) + len(f.Encoding) }
 
 // ErrNoSource means that evidence is not about a program, or is from a version of ddsctl that submits no source.
 var ErrNoSource = errors.New("the evidence contains no source")

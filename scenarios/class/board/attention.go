@@ -15,6 +15,7 @@ import (
 //
 //   - it is doubtful, so that its points are withheld (judged.go), or
 //   - its points count, although the class has not seen evidence that is only this student's, or
+//   - its source lacks a file (attempt.go), or
 //   - an import has made it late.
 //
 // A student is also listed while the last upload is unusable, if work is missing (missing.go), and if the lecturer has
@@ -64,6 +65,7 @@ func (l *attentionList) add(s *student, marks []Mark) {
 		}
 		add(b.finding(s, m, r))
 		add(b.keyFinding(s, m))
+		add(b.leftOutFinding(m, r))
 	}
 	for _, u := range b.unusableUploads(s) {
 		reason := attention.Reason{Kind: attention.Upload, Why: u.Why}

@@ -123,8 +123,9 @@ type student struct {
 	seen  map[string]bool // keys of submissions
 	labs  map[string]map[string]*result
 	// digests contains those of all evidence that was announced, for Size.
-	digests map[string]bool
-	set     map[exerciseID]class.SetMark
+	digests  map[string]bool
+	set      map[exerciseID]class.SetMark
+	comments map[exerciseID]string
 }
 
 // New returns the board of a class without students.
@@ -153,7 +154,7 @@ func (b *Board) student(id string) *student {
 func newStudent() *student {
 	return &student{
 		seen: map[string]bool{}, labs: map[string]map[string]*result{}, digests: map[string]bool{},
-		set: map[exerciseID]class.SetMark{},
+		set: map[exerciseID]class.SetMark{}, comments: map[exerciseID]string{},
 	}
 }
 
@@ -204,6 +205,9 @@ func (b *Board) Submit(r class.Record) {
 		}
 		c.Points = min(c.Points, float64(c.Worth))
 		s.result(r.Lab, id).add(c)
+		if digest := r.Attempts[id]; digest != "" {
+			s.result(r.Lab, id).addFailed(failedAttempt{Attempt{Evidence: digest, Received: c.received}, r.Received})
+		}
 		if c.file != nil {
 			b.lastImport = latest(b.lastImport, c.file.Since)
 		}

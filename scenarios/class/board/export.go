@@ -27,7 +27,12 @@ type Mark struct {
 	// the exercise was due.
 	Received *time.Time `json:"received,omitempty"`
 	Late     bool       `json:"late,omitempty"`
-	Evidence string     `json:"evidence,omitempty"`
+	// Evidence is the digest of the evidence of the pass. For a task, that is the one which came at Received.
+	Evidence string `json:"evidence,omitempty"`
+	// Graded is the attempt at a task that has earned the points. Later is the newest attempt if it is another one:
+	// a second pass, or one that has not passed.
+	Graded *Attempt `json:"graded,omitempty"`
+	Later  *Attempt `json:"later,omitempty"`
 	// Judged is whether the evidence confirms the mark, and Why explains the verdict. Both are empty if the exercise
 	// was not passed.
 	Judged class.Verdict `json:"judged,omitempty"`
@@ -54,6 +59,8 @@ type Mark struct {
 	// points. Why then has the reason.
 	Regraded bool `json:"regraded,omitempty"`
 	Set      bool `json:"set,omitempty"`
+	// Comment is the instructor's comment on the work.
+	Comment string `json:"comment,omitempty"`
 	// Excused is whether the student is excused from the exercise's assignment. The mark then does not count.
 	Excused bool `json:"excused,omitempty"`
 }
@@ -134,6 +141,7 @@ func (b *Board) appendMarks(marks []Mark, s *student) []Mark {
 func (e Export) CSV(w io.Writer) error {
 	t := sheet.Table{Header: []string{"student", "name", "lab", "exercise", "points", "worth", "attempts", "hints", "passed", "revealed", "evidence", "judged",
 		"why", "received", "due", "late", "counts", "assignment", "claimed", "wrong", "number", "email", "group", "login", "canvas id", "lab version"}}
+	t.Header = append(t.Header, "comment")
 	students := map[string]Row{}
 	for _, row := range e.Students {
 		students[row.ID] = row
@@ -144,8 +152,11 @@ func (e Export) CSV(w io.Writer) error {
 		if m.Claimed != nil {
 			claimed = *m.Claimed
 		}
-		t.Rows = append(t.Rows, []any{m.Student, m.Name, m.Lab, m.Exercise, m.Points, m.Worth, m.Attempts, m.Hints, moment(m.Passed), moment(m.Revealed), m.Evidence, string(m.Judged),
-			m.Why, moment(m.Received), moment(m.Due), yes(m.Late), yes(m.Counts), m.Assignment, claimed, m.Wrong, s.Number, s.Email, s.Group, s.Login, s.CanvasID, m.LabVersion})
+		cells := []any{m.Student, m.Name, m.Lab, m.Exercise, m.Points, m.Worth, m.Attempts, m.Hints,
+			moment(m.Passed), moment(m.Revealed), m.Evidence, string(m.Judged),
+			m.Why, moment(m.Received), moment(m.Due), yes(m.Late), yes(m.Counts), m.Assignment, claimed, m.Wrong,
+			s.Number, s.Email, s.Group, s.Login, s.CanvasID, m.LabVersion, m.Comment}
+		t.Rows = append(t.Rows, cells)
 	}
 	return t.CSV(w)
 }

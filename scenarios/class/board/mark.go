@@ -57,6 +57,10 @@ func (b *Board) markIn(a class.Assignment, s *student, lab, id string, r *result
 	}
 	m.Judged, m.Why, m.Unproved = j.Verdict, j.Why, j.unproved
 	m.Regraded = r.regraded
+	m.Comment = s.comments[exerciseID{lab, id}]
+	if x.Kind == Task {
+		b.addAttempts(&m, first, r, at, parts)
+	}
 	if m.Why == "" {
 		m.Why = explain(r, m)
 	}

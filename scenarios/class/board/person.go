@@ -58,6 +58,11 @@ func (s *student) absorb(other *student) {
 	for x, mark := range other.set {
 		s.set[x] = cmp.Or(s.set[x], mark)
 	}
+	for x, comment := range other.comments {
+		if _, has := s.comments[x]; !has {
+			s.comments[x] = comment
+		}
+	}
 	for lab, done := range other.labs {
 		for id, r := range done {
 			s.result(lab, id).absorb(r)
@@ -88,6 +93,7 @@ func (r *result) absorb(other *result) {
 	for _, f := range other.facts {
 		r.addFact(f)
 	}
+	r.addFailed(other.lastFailed)
 	for _, a := range other.answers {
 		r.addAnswer(a)
 	}

@@ -31,6 +31,8 @@ type result struct {
 	proofs map[evidence]time.Time
 	// facts are the different things that the claims say about points and evidence.
 	facts []fact
+	// lastFailed is the newest attempt that has not passed, and whose source was handed in.
+	lastFailed failedAttempt
 	// answers are those to a question with choices. unstored is the number of wrong ones, if some were only counted.
 	answers  map[asked]answer
 	unstored rise

@@ -8,13 +8,18 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/class"
 )
 
-// SetMarks replaces the history of the marks that the instructor has set for a student. The last one of each exercise
-// applies.
+// SetMarks replaces the history of the marks and comments that the instructor has set for a student. The last one of
+// each exercise applies.
 func (b *Board) SetMarks(id string, history []class.SetMark) {
 	s := b.student(id)
 	s.set = map[exerciseID]class.SetMark{}
+	s.comments = map[exerciseID]string{}
 	for _, m := range history {
-		s.set[exerciseID{m.Lab, m.Exercise}] = m
+		if x := (exerciseID{m.Lab, m.Exercise}); m.Comment != nil {
+			s.comments[x] = *m.Comment
+		} else {
+			s.set[x] = m
+		}
 	}
 }
 

@@ -179,6 +179,10 @@ func (c *Client) Marks(ctx context.Context, id string) (marks []board.Mark, err 
 func (c *Client) Submit(ctx context.Context, id string, s class.Submission) (receipt class.Receipt, err error) {
 	path := student(id) + "/submissions/" + url.PathEscape(s.Key)
 	err = c.get(ctx, http.MethodPut, path, s, &receipt)
+	if olderServer(err) && len(s.Attempts) > 0 { // the receipt shows that they are missing
+		s.Attempts = nil
+		err = c.get(ctx, http.MethodPut, path, s, &receipt)
+	}
 	if without, had := withoutParts(s); had && olderServer(err) {
 		s = without
 		err = c.get(ctx, http.MethodPut, path, s, &receipt)

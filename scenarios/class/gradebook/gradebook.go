@@ -131,7 +131,7 @@ func spreadsheet(marks board.Export) (sheet.Table, []string, error) {
 		cells = append(cells, row.DoubtfulPoints, row.ExtraPoints, row.Late, last, row.ID, row.Login, row.CanvasID)
 		t.Rows = append(t.Rows, append(cells, total.early))
 	}
-	return t, nil, nil
+	return withFeedback(t, "feedback", marks.Students, marks), nil, nil
 }
 
 // identifier is a column by which a learning platform finds a student.
@@ -213,7 +213,7 @@ func moodle(marks board.Export) (sheet.Table, []string, error) {
 		}
 		t.Rows = append(t.Rows, cells)
 	}
-	return t, missing, nil
+	return withFeedback(t, "Feedback", students, marks), missing, nil
 }
 
 func percent(g grade) any {

@@ -29,5 +29,9 @@ func (f Format) Notes(marks board.Export) (notes []string) {
 	add("work that is not due yet is empty and in no total (--early includes it)", open)
 	add("left out, because they are dropped", marks.Dropped)
 	add("Canvas can find these students only by name, so check them there", nameOnly)
+	if f.Name == "canvas" && len(feedbackOf(marks)) > 0 {
+		notes = append(notes, "your reasons and comments are not in this file, because Canvas would import their "+
+			"column as an assignment; copy them from the column feedback of -o gradebook")
+	}
 	return notes
 }

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/printable"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -48,6 +49,7 @@ func Evidence(find Find, lab, id string, compressed []byte, digest string) class
 	result := exercise.Grade(ex, e)
 	out := class.Judgement{Verdict: class.Unclear, Points: result.Points, Time: e.Time, Seed: e.Seed, Measured: fingerprints(e), Source: len(e.Source) > 0}
 	out.Criteria = result.Criteria
+	out.LeftOut = leftOut(e.Source)
 	if slices.Contains(ex.Choices(), e.Answer) {
 		out.Answer = e.Answer
 	}
@@ -60,6 +62,19 @@ func Evidence(find Find, lab, id string, compressed []byte, digest string) class
 		out.Why = words(result, expect.Unknown)
 	}
 	return out
+}
+
+// leftOut names the files without a text. The names and reasons are the student's words, so they are shortened.
+func leftOut(files []exercise.SourceFile) string {
+	const maxLength = 200
+
+	var missing []string
+	for _, f := range files {
+		if f.Omitted != "" {
+			missing = append(missing, f.Name+" ("+f.Omitted+")")
+		}
+	}
+	return printable.Cut(strings.Join(missing, ", "), maxLength)
 }
 
 // words describes the checks that failed.

@@ -159,7 +159,7 @@ func (s *Server) judgedBoard(ctx context.Context) (*board.Board, error) {
 	return whole, nil
 }
 
-// setMark sets a student's mark (PUT), or takes the last one back (DELETE).
+// setMark sets a student's mark or comment (PUT), or takes the last mark back (DELETE).
 func (s *Server) setMark(w http.ResponseWriter, r *http.Request) {
 	e := Entry{Action: "mark", Actor: instructor, About: about(r), Address: address(r), Outcome: done}
 	var m class.SetMark
@@ -190,7 +190,10 @@ func (s *Server) setMark(w http.ResponseWriter, r *http.Request) {
 	c.Before = pointsIn(before.Marks(id), m)
 	c.After = pointsIn(after.Marks(id), m)
 	e.Detail = inWords(c)
-	if m.Reason != "" {
+	switch {
+	case m.Comment != nil:
+		e.Action, e.Detail = "comment", m.Lab+"/"+m.Exercise+": "+*m.Comment
+	case m.Reason != "":
 		e.Detail += ": " + m.Reason
 	}
 	s.audit.add(e)
@@ -259,7 +262,7 @@ func (s *Server) undoMark(ctx context.Context, id string, m class.SetMark) error
 
 func withoutMark(history []class.SetMark, m class.SetMark) ([]class.SetMark, error) {
 	for i, old := range slices.Backward(history) {
-		if old.Lab == m.Lab && old.Exercise == m.Exercise {
+		if old.Lab == m.Lab && old.Exercise == m.Exercise && old.Comment == nil {
 			return slices.Delete(history, i, i+1), nil
 		}
 	}

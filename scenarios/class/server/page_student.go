@@ -31,7 +31,7 @@ type studentMark struct {
 	Tried          bool
 	Extra          bool // the exercise is not assigned, although others are
 	Decide         bool // the instructor can accept the mark, or has accepted it
-	HasSource      bool // its evidence contains a program
+	HasSource      bool // the student has handed in files for it
 	WrongChoices   []string
 	Result, Reason string
 	Tone           string // class of the exercise in the table
@@ -116,10 +116,7 @@ func (s *Server) studentLabs(now summary, row board.Row) []studentLab {
 			mark := describe(m, stuck)
 			mark.Decide = m.Judged.Doubtful() && !m.Set && s.inCourse(name, m.Exercise)
 			mark.WrongChoices = s.live.wrongChoices(m)
-			if s.judges != nil {
-				judged, _ := s.judges.Known(name, m.Exercise, m.Evidence)
-				mark.HasSource = judged.Source
-			}
+			mark.HasSource = s.hasSource(m)
 			one.Marks = append(one.Marks, mark)
 		}
 		for _, x := range s.exercises(name) {

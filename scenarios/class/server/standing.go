@@ -74,6 +74,11 @@ func (s *Server) markAll(w http.ResponseWriter, r *http.Request) {
 	m.Lab = r.PathValue("lab")
 	m.Exercise = r.PathValue("exercise")
 
+	if m.Comment != nil {
+		s.notCorrected(w, r, e, refusef("a comment is about the work of one student"))
+		return
+	}
+
 	m, err := s.completed(m)
 	if err == nil {
 		err = s.store.ChangeStandingMarks(r.Context(), func(history []standing.Mark) ([]standing.Mark, error) {

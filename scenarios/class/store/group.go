@@ -13,7 +13,7 @@ import (
 )
 
 // Limits for grouping writes. By default, etcd accepts at most 128 operations per transaction and 1.5 MiB per request.
-// Conditions and their operations count together, so 90 writes leave room for the 21 operations that one submission may
+// Conditions and their operations count together, so 90 writes leave room for the 22 operations that one submission may
 // need.
 const (
 	groupWrites  = 90

@@ -10,6 +10,7 @@
 //	PREFIX/name/FOLDED/ID                   the ID of a student of the roster: several may have one name
 //	PREFIX/submission/ID/KEY                class.Record
 //	PREFIX/evidence/ID/LAB/EXERCISE/DIGEST  compressed evidence
+//	PREFIX/evidence/ID/LAB/EXERCISE/last/attempt  the newest attempt that has not passed (attempt.go)
 //	PREFIX/assignment/NAME                  class.Assignment
 //	PREFIX/offer/N                          class.Offer: the history of the lecturer's labs
 //	PREFIX/lab/VERSION/N                    a part of the archive of such a lab
@@ -197,6 +198,9 @@ func (s *Store) Submit(ctx context.Context, student string, submission class.Sub
 			w.size += len(e.Gzip)
 		}
 	}
+	for exercise, e := range submission.Attempts {
+		w.keepIfNewer(s.attemptKey(student, submission.Lab, exercise), record.Received, e)
+	}
 	there, err := s.group.do(ctx, w)
 	switch {
 	case err != nil:
@@ -252,7 +256,7 @@ func (s *Store) evidenceIn(ctx context.Context, record, lab, exercise, digest st
 	case err != nil:
 		return nil, fmt.Errorf("read the evidence: %w", err)
 	case len(answer.Kvs) == 0:
-		return nil, ErrNoEvidence
+		return s.attemptIn(ctx, record, lab, exercise, digest)
 	}
 	return answer.Kvs[0].Value, nil
 }

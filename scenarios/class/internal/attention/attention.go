@@ -16,15 +16,16 @@ type Kind string
 
 // The kinds of findings.
 const (
-	Withheld  Kind = "withheld" // the points do not count
-	Unproved  Kind = "unproved" // the points count, although there is a doubt
-	Late      Kind = "late"
-	Upload    Kind = "upload"    // it could not be used
-	Missing   Kind = "missing"   // there is no work for an assignment that is over
-	Removed   Kind = "removed"   // the lab has lost an exercise that had earned points
-	Added     Kind = "added"     // an exercise came after the due time, or after the student's work
-	Key       Kind = "key"       // the answer key has changed, and the grade is by the old one
-	Withdrawn Kind = "withdrawn" // an open assignment has lost its lab
+	Withheld   Kind = "withheld" // the points do not count
+	Unproved   Kind = "unproved" // the points count, although there is a doubt
+	Late       Kind = "late"
+	Upload     Kind = "upload"     // it could not be used
+	Missing    Kind = "missing"    // there is no work for an assignment that is over
+	Removed    Kind = "removed"    // the lab has lost an exercise that had earned points
+	Added      Kind = "added"      // an exercise came after the due time, or after the student's work
+	Key        Kind = "key"        // the answer key has changed, and the grade is by the old one
+	Withdrawn  Kind = "withdrawn"  // an open assignment has lost its lab
+	Incomplete Kind = "incomplete" // a file of the source could not be sent
 )
 
 // Person is a student. Handle is the word that names only this student on a command line.

@@ -106,6 +106,8 @@ func (e entry) what() string {
 			return "late work, at no cost, in " + where
 		}
 		return points + " lost for late work in " + where
+	case Incomplete:
+		return "incomplete source for " + where
 	case Missing:
 		return "no work for " + first.Assignment
 	case Withdrawn:
@@ -172,6 +174,8 @@ func (e entry) choices() []class.Choice {
 		return nil
 	case Removed:
 		return append(e.moves(), accept("to grade without the exercise"))
+	case Incomplete:
+		return []class.Choice{accept("to keep the grade without reading the file")}
 	case Added:
 		return []class.Choice{accept("to count it as it is")}
 	case Key:

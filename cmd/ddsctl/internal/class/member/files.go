@@ -103,7 +103,7 @@ func Record(ctx context.Context, con *console.Console, m client.Member, names []
 }
 
 // Work returns the work file with the student's queued submissions for the given labs, or for all labs.
-func Work(con *console.Console, m client.Member, names []string) (w classfile.Work, err error) {
+func Work(ctx context.Context, con *console.Console, m client.Member, names []string) (w classfile.Work, err error) {
 	w = classfile.Work{Class: m.Class, Student: m.ID, Name: m.Name}
 	if m.ByFile() {
 		posted, err := Posted(m)
@@ -112,13 +112,21 @@ func Work(con *console.Console, m client.Member, names []string) (w classfile.Wo
 		}
 		w.Made = posted.Made
 	}
-	if w.Submissions, err = waiting(m); err != nil {
+	q, err := OpenQueue(m)
+	if err == nil {
+		err = queueAttempts(m, q, names)
+	}
+	if err == nil {
+		w.Submissions, err = q.Waiting()
+	}
+	if err != nil {
 		return w, err
 	}
 	w.Submissions = slices.DeleteFunc(w.Submissions, func(s class.Submission) bool {
-		return len(names) > 0 && !slices.Contains(names, s.Lab)
+		isOtherLab := len(names) > 0 && !slices.Contains(names, s.Lab)
+		return isOtherLab || isOutdated(m, s)
 	})
-	saySources(con, w.Submissions...)
+	saySources(ctx, con, w.Submissions...)
 	return w, nil
 }
 

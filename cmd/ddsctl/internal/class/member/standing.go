@@ -99,3 +99,13 @@ func (s Standing) pointsIn(lab string) (sum float64) {
 	}
 	return math.Round(sum*100) / 100
 }
+
+// passedIn returns the number of exercises that the student has passed in a lab.
+func (s Standing) passedIn(lab string) (count int) {
+	for _, m := range s.Marks {
+		if m.Lab == lab && m.Passed != nil {
+			count++
+		}
+	}
+	return count
+}

@@ -40,6 +40,9 @@ func SubmitChanges(ctx context.Context, con *console.Console, m client.Member, q
 	if err := queueUp(ctx, con, q, names); err != nil {
 		return nil, err
 	}
+	if err := queueAttempts(m, q, names); err != nil {
+		return nil, err
+	}
 	var c *client.Client
 	err := queue.Patiently(ctx, retryFor, func(err error) bool { return errors.As(err, new(UnreachedError)) }, func() (err error) {
 		c, err = reachClass(ctx, con, m, q, each)
@@ -53,8 +56,12 @@ func SubmitChanges(ctx context.Context, con *console.Console, m client.Member, q
 		ctx, cancel := context.WithTimeout(ctx, each)
 		defer cancel()
 		receipt, err := c.Submit(ctx, m.ID, s)
-		if err == nil {
-			saySources(con, s)
+		switch {
+		case err != nil:
+		case receipt.Attempts < len(s.Attempts):
+			con.Warn(s.Lab + ": the server's ddsctl is too old to keep the files of an attempt that has not passed")
+		default:
+			saySources(ctx, con, s)
 		}
 		return receipt, Explain(err)
 	}, worthRetrying, retryFor)
@@ -66,6 +73,9 @@ func SubmitChanges(ctx context.Context, con *console.Console, m client.Member, q
 	if standing, err := FetchStanding(ctx, m, c); err == nil {
 		for i := range sent { // a receipt only repeats what was claimed
 			sent[i].Receipt.Points = standing.pointsIn(sent[i].Receipt.Lab)
+			if sent[i].Receipt.Attempts > 0 { // such a submission claims nothing
+				sent[i].Receipt.Passed = standing.passedIn(sent[i].Receipt.Lab)
+			}
 		}
 	}
 	return sent, nil
@@ -94,7 +104,7 @@ func reachClass(ctx context.Context, con *console.Console, m client.Member, q qu
 			con.Say("%s lacks some of your earlier work; submitting it again", now.Class)
 		}
 		if err = q.Forget(); err == nil {
-			err = queueUp(ctx, con, q, nil)
+			err = errors.Join(queueUp(ctx, con, q, nil), queueAttempts(m, q, nil))
 		}
 	}
 	if err != nil {

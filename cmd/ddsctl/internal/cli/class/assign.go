@@ -166,6 +166,7 @@ func classAssign(ctx context.Context, con *console.Console, o classAssignOptions
 	if err != nil {
 		return err
 	}
+	rememberClass(o.data)
 	defer c.Close()
 	if o.file != "" && o.labs == "" {
 		var warning string
@@ -339,8 +340,14 @@ var errOlderServer = hint.Wrap(errors.New("the class server cannot do this, beca
 
 // forOlderServer explains why a server of an older version refuses a request.
 func forOlderServer(err error) error {
-	var refusal *client.Refusal
-	if errors.As(err, &refusal) && refusal.Status == http.StatusNotFound && strings.Contains(refusal.Text, "404") {
+	refusal, isRefused := errors.AsType[*client.Refusal](err)
+	if !isRefused {
+		return err
+	}
+
+	lacksRoute := refusal.Status == http.StatusNotFound && strings.Contains(refusal.Text, "404")
+	lacksField := refusal.Status == http.StatusBadRequest && strings.Contains(refusal.Text, `unknown field "comment"`)
+	if lacksRoute || lacksField {
 		return errOlderServer
 	}
 	return err

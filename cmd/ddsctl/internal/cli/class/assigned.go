@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classlabs"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/handin"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/member"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/class/handout"
@@ -82,8 +83,7 @@ func sayTasks(ctx context.Context, con *console.Console, assignment string, assi
 
 		for _, ex := range exercises {
 			if ex.Edit != nil && (!isSingle || ex.ID == id) {
-				con.Say("%s: when you pass %s/%s, your instructor gets your %s",
-					assignment, slug, ex.ID, strings.Join(ex.Edit.Files, ", "))
+				con.Say("%s: for %s/%s, your instructor gets %s", assignment, slug, ex.ID, handin.Announcement(ex))
 			}
 		}
 	}

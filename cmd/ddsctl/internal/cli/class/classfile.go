@@ -152,7 +152,7 @@ func submitByFile(ctx context.Context, con *console.Console, m client.Member, na
 	if err := member.Record(ctx, con, m, names); err != nil {
 		return err
 	}
-	work, err := member.Work(con, m, names)
+	work, err := member.Work(ctx, con, m, names)
 	switch {
 	case err != nil:
 		return err

@@ -53,11 +53,13 @@ func newExportCommand(con *console.Console) *cobra.Command {
   canvas       for Canvas: Grades, Import
 
 In the last four, work that is not due yet is left blank and excluded from totals.
---early includes it for the students who have started it.
+--early includes it for the students who have started it. Your reasons and
+comments from "ddsctl class mark" are in a last column, except for Canvas.
 
 Finally, the command lists the students who need your attention, on stderr: points
 that are withheld or unproved, work that is missing or that the last import has
-made late, uploads that could not be used, and the effects of editing a lab.
+made late, uploads that could not be used, source that lacks a file, and the
+effects of editing a lab.
 
 ` + instructorWords,
 		Example: `  ddsctl class export -o xlsx --file grades.xlsx
@@ -179,15 +181,23 @@ func exportEvidence(ctx context.Context, con *console.Console, c *client.Client,
 		if !class.ID(m.Lab) || !class.ID(m.Exercise) || !class.StudentID(m.Student) { // the names become part of a path
 			return fmt.Errorf("the server sent the names %q, %q and %q, which cannot be used as a file name", m.Lab, m.Exercise, m.Student)
 		}
-		text, err := c.Evidence(ctx, m)
-		if err != nil {
-			con.Say("could not get the evidence of %s for %s/%s: %v", m.Name, m.Lab, m.Exercise, err)
-			continue
+		digests := map[string]string{m.Student + ".json": m.Evidence}
+		if m.Later != nil && m.Later.Evidence != m.Evidence {
+			digests[m.Student+".later.json"] = m.Later.Evidence
 		}
-		if err := client.WritePrivate(filepath.Join(dir, m.Lab, m.Exercise, m.Student+".json"), text); err != nil {
-			return fmt.Errorf("write the evidence: %w", err)
+
+		for name, digest := range digests {
+			m.Evidence = digest
+			text, err := c.Evidence(ctx, m)
+			if err != nil {
+				con.Say("could not get the evidence of %s for %s/%s: %v", m.Name, m.Lab, m.Exercise, err)
+				continue
+			}
+			if err := client.WritePrivate(filepath.Join(dir, m.Lab, m.Exercise, name), text); err != nil {
+				return fmt.Errorf("write the evidence: %w", err)
+			}
+			written++
 		}
-		written++
 	}
 	con.Say("wrote %s to %s", console.Count(written, "evidence file"), dir)
 	return nil

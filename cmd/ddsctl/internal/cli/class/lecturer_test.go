@@ -171,10 +171,12 @@ func (l *lecturer) listed() string {
 }
 
 // page returns the instructor's page.
-func (l *lecturer) page() string {
+func (l *lecturer) page() string { return l.get("") }
+
+func (l *lecturer) get(path string) string {
 	link, err := client.ParseLink(l.links.Instructor)
 	require.NoError(l.t, err)
-	request, err := http.NewRequestWithContext(l.t.Context(), http.MethodGet, link.Server, nil)
+	request, err := http.NewRequestWithContext(l.t.Context(), http.MethodGet, link.Server+path, nil)
 	require.NoError(l.t, err)
 	request.Close = true
 	request.Header.Set("Authorization", "Bearer "+link.Token)

@@ -3,6 +3,7 @@ package class
 import (
 	"context"
 	"errors"
+	"fmt"
 	"math"
 	"net/http"
 	"slices"
@@ -15,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
+	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/class/standing"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
@@ -32,9 +34,10 @@ type classMarkOptions struct {
 
 func newMarkCommand(con *console.Console) *cobra.Command {
 	var o classMarkOptions
+	var text string
 	cmd := &cobra.Command{
 		Use:   "mark STUDENT... LAB/EXERCISE... [POINTS]",
-		Short: "Set students' points in an exercise, with a reason",
+		Short: "Set students' points in an exercise, or comment on their work",
 		Long: `Replaces the calculated points, whatever the student has submitted or submits
 later. They count in full, even if the work is late or doubtful, or had wrong
 answers. The student sees the reason, and it is in the export and the audit log.
@@ -43,12 +46,20 @@ answers. The student sees the reason, and it is in the export and the audit log.
 --undo restores the points that you set before, or else the calculated ones.
 With --all, it leaves the grades that you set for single students alone.
 
+--comment changes no points. It replaces your earlier comment, and an empty one
+removes that. Students read reasons and comments in "ddsctl class status". For
+those who hand in files, "ddsctl class export" has them in a column for feedback.
+
 ` + instructorWords,
 		Example: `  ddsctl class mark 'Ada Lovelace' join-barrier/straggler 0.5 --reason 'explained in the office hour'
   ddsctl class mark 'Ada Lovelace' join-barrier/straggler --undo
+  ddsctl class mark 'Ada Lovelace' faas-2fa/once --comment 'see line 12: a retry makes a new code'
   ddsctl class mark --all join-barrier/straggler 1 --reason 'the question was unclear' --dry-run`,
 		Args: command.Positional(cobra.MinimumNArgs(1)),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if cmd.Flags().Changed("comment") {
+				o.mark.Comment = new(strings.TrimSpace(text))
+			}
 			if err := o.parse(args); err != nil {
 				return err
 			}
@@ -61,6 +72,7 @@ With --all, it leaves the grades that you set for single students alone.
 	o.addAllFlag(cmd)
 	cmd.Flags().StringVar(&o.mark.Reason, "reason", "", "why you set the points; the student sees it")
 	cmd.Flags().BoolVar(&o.undo, "undo", false, "undo the last points that you set")
+	cmd.Flags().StringVar(&text, "comment", "", "instead of points, give the student this `text` about the work")
 	command.Excludes(cmd, "undo", "reason")
 	return cmd
 }
@@ -81,8 +93,15 @@ func (o *classMarkOptions) parse(args []string) (err error) {
 	switch {
 	case o.undo && len(points) > 0:
 		return exit.Usagef("--undo takes no points")
-	case o.undo:
+	case o.mark.Comment != nil && o.undo:
+		return exit.Usagef("--undo is for points; to remove a comment, use --comment ''")
+	case o.mark.Comment != nil && (len(points) > 0 || o.mark.Reason != ""):
+		return exit.Usagef("--comment changes no points; to set points with an explanation, use only --reason")
+	case o.undo || o.mark.Comment != nil:
 		return nil
+	case len(points) == 0 && o.mark.Reason != "":
+		return exit.Usagef("the points are missing: write them after %s, or use --comment instead of --reason",
+			args[len(args)-1])
 	case len(points) == 0:
 		return exit.Usagef("the points are missing: write them after %s", args[len(args)-1])
 	case strings.TrimSpace(o.mark.Reason) == "":
@@ -104,6 +123,13 @@ func classMark(ctx context.Context, con *console.Console, c *client.Client, befo
 	}
 	for _, name := range o.exercises {
 		o.mark.Lab, o.mark.Exercise, _ = strings.Cut(name, "/")
+		if o.mark.Comment != nil {
+			if err := comment(ctx, con, c, rows, o.mark); err != nil {
+				return err
+			}
+			continue
+		}
+
 		switch err := o.store(ctx, c, rows, before.Marks); {
 		case errors.Is(err, errNoMarkForAll):
 			con.Say("%s has no grade for all students, so there is nothing to undo; "+
@@ -120,6 +146,40 @@ func classMark(ctx context.Context, con *console.Console, c *client.Client, befo
 			return err
 		}
 		sayMark(con, m)
+	}
+	return nil
+}
+
+// comment stores a comment on the work of some students in one exercise.
+func comment(ctx context.Context, con *console.Console, c *client.Client, rows []board.Row, set class.SetMark) error {
+	name := set.Lab + "/" + set.Exercise
+	var commented, without []string
+	for _, row := range rows {
+		m, err := markOf(ctx, c, row, set.Lab, set.Exercise)
+		if err != nil {
+			return err
+		}
+		if m.Worth == 0 {
+			without = append(without, row.Name)
+			continue
+		}
+		if err := c.SetMark(ctx, row.ID, set); err != nil {
+			return forOlderServer(err)
+		}
+		commented = append(commented, row.Name)
+	}
+
+	switch who := strings.Join(commented, ", "); {
+	case who == "":
+		return hint.Wrap(fmt.Errorf("there is no work in %s to comment on", name),
+			"`ddsctl class export -o csv` lists the exercises that each student has tried")
+	case *set.Comment == "":
+		con.Say("%s: removed the comment for %s", name, who)
+	default:
+		con.Say("%s: saved the comment for %s", name, who)
+	}
+	if len(without) > 0 {
+		con.Say("no work to comment on from: %s", strings.Join(without, ", "))
 	}
 	return nil
 }

@@ -58,6 +58,7 @@ func TestWheneverACellOfAGradebookChangesTheCommandNamesTheStudent(t *testing.T)
 // filled returns the cells that are not empty in the files for Moodle and Canvas, with their headings, by student.
 func (a *author) filled() map[string][]string {
 	all, grades := map[string][]string{}, a.grades()
+	grades.Marks = nil // without the feedback, which is no grade
 	for format, nameColumn := range map[string]int{"moodle": 1, "canvas": 0} {
 		var file bytes.Buffer
 		require.NoError(a.t, writeMarks(console.New(nil, io.Discard, io.Discard), &file, format, grades))

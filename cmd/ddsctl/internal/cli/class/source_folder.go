@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/internal/class/attempts"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 )
 
@@ -55,7 +56,10 @@ func writeSolutions(con *console.Console, dir string, all []solution, isDiff boo
 
 	written, students := 0, map[string]bool{}
 	for _, s := range all {
-		folder := path.Join(folderOf(s, all), safeName(s.Lab), safeName(s.Exercise))
+		folder := path.Join(folderOf(s, all), safeName(s.Lab), safeName(s.Exercise)+suffixOf(s.attempt))
+		if s.attempt.IsLater {
+			con.Say("%s: %s", folder, s.heading())
+		}
 		for i, f := range s.files {
 			if f.Omitted != "" {
 				con.Say("%s: %s was left out: %s", folder, oneLine(f.Name), oneLine(f.Omitted))
@@ -82,9 +86,22 @@ func writeSolutions(con *console.Console, dir string, all []solution, isDiff boo
 	return nil
 }
 
+// suffixOf returns what follows the name of the exercise in the folder of an attempt. No safe name has a plus sign.
+func suffixOf(a attempts.Attempt) string {
+	switch {
+	case a.IsLater:
+		return "+later"
+	case !a.Passed && !a.IsGraded:
+		return "+not-passed"
+	}
+	return ""
+}
+
 // folderOf returns the name of a student's folder. It includes the ID if another student would get the same one.
 func folderOf(s solution, all []solution) string {
-	plain := func(s solution) string { return safeName(strings.ReplaceAll(strings.ToLower(s.Name), " ", "-")) }
+	plain := func(s solution) string {
+		return safeName(strings.ReplaceAll(strings.ToLower(strings.TrimSpace(s.Name+" "+s.tag)), " ", "-"))
+	}
 	name := plain(s)
 	clashes := func(other solution) bool {
 		return other.Student != s.Student && class.Fold(plain(other)) == class.Fold(name)

@@ -40,9 +40,9 @@ func changesTo(lab taughtLab, files []exercise.SourceFile) []exercise.SourceFile
 func printSolutions(con *console.Console, all []solution, isDiff bool) error {
 	var parts []string
 	for _, s := range all {
-		prefix := s.Name + ", " + path.Join(s.Lab, s.Exercise) + ": "
+		prefix := s.heading() + ": "
 		if len(all) == 1 {
-			con.Say("%s passed %s/%s with this source", s.Name, s.Lab, s.Exercise)
+			con.Say("%s", s.heading())
 			prefix = ""
 		}
 
@@ -53,12 +53,28 @@ func printSolutions(con *console.Console, all []solution, isDiff bool) error {
 			} else if isDiff {
 				text = cmp.Or(text, "(unchanged)")
 			}
-			parts = append(parts, fmt.Sprintf("==> %s <==\n%s\n", oneLine(prefix+f.Name), visible(text)))
+			parts = append(parts, fmt.Sprintf("==> %s <==\n%s\n", oneLine(prefix+titleOf(f)), visible(text)))
 		}
 	}
 
 	_, err := io.WriteString(con.Stdout, strings.Join(parts, "\n"))
 	return err
+}
+
+// heading says whose attempt a solution is, how it has ended, and when it counts.
+func (s solution) heading() string {
+	result := s.attempt.Result()
+	if !s.attempt.Received.IsZero() {
+		result += ", " + s.attempt.Received.Local().Format("2006-01-02 15:04")
+	}
+	return fmt.Sprintf("%s, %s (%s)", s.student(), path.Join(s.Lab, s.Exercise), result)
+}
+
+func titleOf(f exercise.SourceFile) string {
+	if f.Encoding == "" {
+		return f.Name
+	}
+	return f.Name + ", converted from " + f.Encoding
 }
 
 // visible replaces each character that a terminal would obey. Removing whole escape sequences could hide code.

@@ -199,5 +199,5 @@ func TestThePrerequisitesOfAnAssignedTaskAreNamed(t *testing.T) {
 	var said strings.Builder
 	sayTasks(t.Context(), console.New(nil, &said, &said), "week-1", []string{"retry-storm/budget"})
 	require.Regexp(t, `to unlock retry-storm/budget, first pass \S+, then afterwards`, said.String())
-	require.Contains(t, said.String(), "when you pass retry-storm/budget, your instructor gets your ")
+	require.Contains(t, said.String(), "for retry-storm/budget, your instructor gets your ")
 }

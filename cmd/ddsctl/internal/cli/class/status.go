@@ -103,7 +103,16 @@ func printStatus(con *console.Console, status classStatus) error {
 		judged := remark(mark)
 		rows = append(rows, []string{mark.Lab, mark.Exercise, fmt.Sprintf("%s of %d", console.Points(mark.Points), mark.Worth), yesNo(mark.Passed != nil), judged})
 	}
-	return con.Print(status, []string{"LAB", "EXERCISE", "POINTS", "PASSED", "EVIDENCE"}, rows)
+	if err := con.Print(status, []string{"LAB", "EXERCISE", "POINTS", "PASSED", "EVIDENCE"}, rows); err != nil {
+		return err
+	}
+
+	for _, m := range status.Marks {
+		if m.Comment != "" {
+			con.Say("your instructor's comment on %s/%s: %s", m.Lab, m.Exercise, m.Comment)
+		}
+	}
+	return nil
 }
 
 // remark returns the verdict on a mark, with the reason for its points.
@@ -173,6 +182,9 @@ func restoreProgress(ctx context.Context, con *console.Console, m client.Member)
 		here, err := store.Evidence(mark.Lab, mark.Exercise)
 		if err != nil || wasPassed && len(here) > 0 || mark.Evidence == "" {
 			continue
+		}
+		if mark.Later != nil && mark.Later.Passed { // the newest pass is about the lab as it is now
+			mark.Evidence = mark.Later.Evidence
 		}
 		if text, err := c.Evidence(ctx, mark); err == nil { // without it, the server still has its own copy
 			if err := store.KeepEvidence(mark.Lab, mark.Exercise, text); err != nil {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -42,8 +43,9 @@ func newSubmitCommand(con *console.Console) *cobra.Command {
 		Use:   "submit [LAB...]",
 		Short: "Submit your work to the class server, or write the file to hand in",
 		Long: `Submits your points, attempts and the evidence of the exercises you passed, for
-all labs or for the labs you name. Work that has not changed since the last time
-is not sent again, unless the server no longer has it.
+all labs or for the labs you name. For a task that you have not passed, it submits
+the files that you checked last. Work that has not changed since the last time is
+not sent again, unless the server no longer has it.
 
 If the server cannot be reached, submissions wait on disk for the next
 "ddsctl class submit", and the command exits with code 1; with --wait it keeps
@@ -85,6 +87,7 @@ func classSubmit(ctx context.Context, con *console.Console, names []string, retr
 			return err
 		}
 	}
+	defer member.WarnOfLeftOut(con, m, names)
 	if file != "" || m.ByFile() {
 		return submitByFile(ctx, con, m, names, file)
 	}
@@ -108,6 +111,7 @@ func saySubmitted(con *console.Console, m client.Member, q queue.Queue, sent []q
 	if result.Waiting, err = q.Len(); err != nil {
 		return err
 	}
+	rows = slices.CompactFunc(rows, slices.Equal)
 	if con.Format != output.Table || len(rows) > 0 {
 		if err := con.Print(result, []string{"LAB", "PASSED", "POINTS", "RECEIVED"}, rows); err != nil {
 			return err
@@ -136,9 +140,9 @@ func newAutoCommand(con *console.Console) *cobra.Command {
 		Use:   "auto [on|off]",
 		Short: "Show or set whether passed exercises are submitted automatically",
 		Long: `In a class, "exercise check", "exercise answer" and "exercise watch" submit
-every exercise that you pass. They also report failed attempts, hints and revealed
-answers, so that your instructor can help. When it is off, nothing is submitted
-until you run "ddsctl class submit".`,
+every exercise that you pass. They also report failed attempts with their files,
+hints and revealed answers, so that your instructor can help. When it is off,
+nothing is submitted until you run "ddsctl class submit".`,
 		Example: `  ddsctl class auto
   ddsctl class auto off`,
 		Args:      command.Positional(cobra.MatchAll(cobra.MaximumNArgs(1), cobra.OnlyValidArgs)),

@@ -107,6 +107,12 @@ func (s *session) once(ctx context.Context, only int) (Result, error) {
 
 // play fills in the result of the current round.
 func (s *session) play(ctx context.Context, r *Round, broken []Objective) error {
+	if !s.trial {
+		if err := s.brief.sheet.KeepSource(s.rounds.Current(), s.source); err != nil {
+			return err
+		}
+	}
+
 	s.sayRound()
 	r.Verdict = expect.Holds
 	add := func(o Objective) {
@@ -152,7 +158,7 @@ func (s *session) record(ctx context.Context, evidence exercise.Evidence) error 
 		return err
 	}
 	sheet, round := s.brief.sheet, s.rounds.Current()
-	if stored, err := sheet.Passed(round); stored || err != nil {
+	if stored, err := sheet.PassedWhole(round); stored || err != nil {
 		return err
 	}
 	evidence.Source = s.source

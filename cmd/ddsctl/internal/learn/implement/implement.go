@@ -132,7 +132,7 @@ func (p *Pattern) Contract() string {
 		b.WriteString("After each start, it gets a few requests that are not judged, so that it can warm up.\n")
 	}
 	b.WriteString("It can use only the standard library, unless a Dockerfile builds it (`--language docker`).\n")
-	b.WriteString("\nIn a class, your instructor gets the source with each stage that you pass, without hidden files.\n")
+	b.WriteString("\nIn a class, your instructor gets the source of each stage, passed or not, without hidden files.\n")
 	return b.String()
 }
 

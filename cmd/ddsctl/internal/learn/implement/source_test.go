@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/handin"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -40,11 +41,12 @@ func TestOnlyVisibleTextIsSubmitted(t *testing.T) {
 	require.Equal(t, []exercise.SourceFile{
 		{Name: "Dockerfile", Text: "FROM scratch"},
 		{Name: "App.js", Text: "app"},
-		{Name: "big.txt", Omitted: score.TooLarge},
-		{Name: "logo.png", Omitted: "not UTF-8 text"},
+		{Name: "big.txt", Omitted: handin.TooLarge},
+		{Name: "logo.png", Omitted: handin.NotText},
 		{Name: "src/more.js", Text: "more"},
 	}, submitted(t, exercise.Evidence{}, map[string]string{
-		"App.js": "app", "Dockerfile": "FROM scratch", "big.txt": strings.Repeat("x", exercise.MaxSource), "logo.png": "\x89PNG",
+		"App.js": "app", "Dockerfile": "FROM scratch", "big.txt": strings.Repeat("x", exercise.MaxSource),
+		"logo.png":    "\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR",
 		"src/more.js": "more", ".env": "secret", ".git/config": "secret", "src/.token": "secret", contractFile: "ours",
 	}))
 }
@@ -70,6 +72,6 @@ func TestTheSourceNeverMakesEvidenceTooLarge(t *testing.T) {
 	}
 	evidence := exercise.Evidence{Checks: []exercise.Sample{{Output: noise(40 << 10)}}}
 	require.Equal(t, []exercise.SourceFile{{Name: "main.py", Text: "print('the program')"},
-		{Name: "table.py", Omitted: score.TooLarge}},
+		{Name: "table.py", Omitted: handin.TooLarge}},
 		submitted(t, evidence, map[string]string{"main.py": "print('the program')", "table.py": noise(40 << 10)}))
 }

@@ -96,6 +96,11 @@ func (t *tester) run(ctx context.Context, stage format.Exercise, doing func(stri
 	if t.pattern.Searches(stage) {
 		play = t.search
 	}
+	if !t.trial {
+		if err := t.pattern.sheet.KeepSource(stage, t.folder.source()); err != nil {
+			return outcome{}, err
+		}
+	}
 	evidence, result, err := play(running, stage, doing, func() { stop(errFlood) })
 	if err == nil {
 		err = t.program.crash(running)
@@ -275,7 +280,7 @@ func (t *tester) counterexample(ctx context.Context, o outcome) sequence.Diagram
 	return diagram(culprits, o.broken.program, seen)
 }
 
-// record stores the first pass of a stage. A save that fails is no attempt: it costs nothing, and no class sees it.
+// record stores the first pass of a stage. A save that fails costs nothing, and does not count as an attempt.
 //
 // A stage relies on the earlier ones, without which a program could pass it by doing nothing. Its pass is therefore
 // kept back until they are passed.
@@ -303,7 +308,7 @@ func (t *tester) record(stage format.Exercise, evidence exercise.Evidence) error
 
 func (t *tester) store(stage format.Exercise, evidence exercise.Evidence) error {
 	sheet := t.pattern.sheet
-	if passed, err := sheet.Passed(stage); passed || err != nil {
+	if passed, err := sheet.PassedWhole(stage); passed || err != nil {
 		return err
 	}
 	_, err := sheet.Record(stage, evidence, exercise.Result{Verdict: expect.Holds, Points: float64(stage.Worth())})

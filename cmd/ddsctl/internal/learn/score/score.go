@@ -13,6 +13,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/handin"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/member"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/class"
@@ -71,16 +72,14 @@ func (s Sheet) Record(ex format.Exercise, e exercise.Evidence, r exercise.Result
 		return state, err
 	}
 	if r.Passed() || s.provesPart(ex, r, state) { // first, so that there are never points without evidence
-		if !r.Passed() {
-			e.Source = nil // a class gets only the files that have passed
-		}
-		text, err := Encode(s.label(ex, e))
+		text, err := Encode(handin.Minimal(ex, s.label(ex, e)))
 		if err != nil {
 			return state, err
 		}
 		if err := s.store.KeepEvidence(s.lab, ex.ID, text); err != nil {
 			return state, err
 		}
+		member.DropAttempt(s.lab, ex.ID)
 	}
 	attempt := progress.Attempt{Answer: e.Answer, Passed: r.Passed(), Points: r.Points, Verdict: string(r.Verdict)}
 	if len(ex.Choices()) > 0 || (e.Measure != nil && s.version != "") {
@@ -89,6 +88,24 @@ func (s Sheet) Record(ex format.Exercise, e exercise.Evidence, r exercise.Result
 		}
 	}
 	return s.store.Attempt(s.lab, ex.ID, attempt)
+}
+
+// KeepSource keeps the files that are about to be checked, so that a class gets them even if they do not pass, or do
+// not start. It does nothing for an exercise that is passed already.
+func (s Sheet) KeepSource(ex format.Exercise, source []exercise.SourceFile) error {
+	if len(source) == 0 {
+		return nil
+	}
+	done, err := s.Load()
+	if err != nil || done.Of(ex.ID).Passed != nil {
+		return err
+	}
+
+	text, err := Encode(s.label(ex, exercise.Evidence{Time: s.now(), Source: source}))
+	if err != nil {
+		return err
+	}
+	return member.KeepAttempt(text, ex.Worth())
 }
 
 // provesPart reports whether an attempt that has not passed is the evidence for the points of a task. Older versions
@@ -124,8 +141,13 @@ func (s Sheet) Passed(ex format.Exercise) (bool, error) {
 	return s.version == "" || exercise.LabVersionOf(evidence) == s.version, nil
 }
 
-// TooLarge is the reason why the text of a source file is left out.
-const TooLarge = "too large"
+// PassedWhole is like Passed, but a pass whose source lacks a file does not count, so that the next one replaces it.
+func (s Sheet) PassedWhole(ex format.Exercise) (bool, error) {
+	passed, err := s.Passed(ex)
+	evidence, _ := s.store.Evidence(s.lab, ex.ID)
+	files, _ := exercise.SourceIn(evidence) // an older ddsctl kept none
+	return passed && handin.IsWhole(files), err
+}
 
 // Encode returns evidence as JSON, with as many of its source files as fit into a submission.
 func Encode(e exercise.Evidence) ([]byte, error) {
@@ -138,8 +160,8 @@ func Encode(e exercise.Evidence) ([]byte, error) {
 		if _, err := class.Pack(text); err == nil {
 			return text, nil
 		}
-		if file := &e.Source[last]; len(file.Text) > len(TooLarge) {
-			file.Text, file.Omitted = "", TooLarge
+		if file := &e.Source[last]; len(file.Text) > len(handin.TooLarge) {
+			file.Text, file.Omitted = "", handin.TooLarge
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"maps"
+	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/member"
@@ -24,6 +25,9 @@ const (
 // or else tries, hints and revealed answers. The calling command succeeds in any case.
 func (s Sheet) Submit(ctx context.Context, con *console.Console, passed bool) {
 	m, err := client.LoadMember(member.File())
+	if err == nil && passed {
+		defer member.WarnOfLeftOut(con, m, []string{s.lab})
+	}
 	switch {
 	case errors.Is(err, client.ErrNoMember), err == nil && m.ByHand:
 	case err != nil && passed:
@@ -96,8 +100,8 @@ func (s Sheet) sayReasons(con *console.Console, before *member.Standing) {
 	}
 }
 
-// submitTries lets the instructor see who is stuck. It prints nothing. If the server does not respond at once, the
-// next submission contains the tries.
+// submitTries lets the instructor see who is stuck, and on which code. It prints nothing. If the server does not
+// respond at once, the next submission contains the tries.
 func (s Sheet) submitTries(ctx context.Context, m client.Member) {
 	done, err := s.Load()
 	if err != nil {
@@ -110,7 +114,8 @@ func (s Sheet) submitTries(ctx context.Context, m client.Member) {
 		Worth:    func(id string) int { return worth(s.lab, id) },
 		Evidence: func(id string) ([]byte, error) { return s.store.Evidence(s.lab, id) },
 	}, queue.Remembered{}, time.Now())
-	if err != nil || len(tries.Submissions) == 0 {
+	all := slices.Concat(tries.Submissions, member.LastAttempts(m, []string{s.lab}))
+	if err != nil || len(all) == 0 {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, triesTimeout)
@@ -120,7 +125,7 @@ func (s Sheet) submitTries(ctx context.Context, m client.Member) {
 		return
 	}
 	defer c.Close()
-	for _, one := range tries.Submissions {
+	for _, one := range all {
 		_, _ = c.Submit(ctx, m.ID, one)
 	}
 }

@@ -47,6 +47,10 @@ func attempt(
 	if err := cmp.Or(l.requireUnlocked(ex), l.requireSeen(ex)); err != nil {
 		return Grade{}, err
 	}
+	source, err := l.keepSource(ex)
+	if err != nil {
+		return Grade{}, err
+	}
 	if failure := l.Unapplied(ctx, env, ex); failure != nil {
 		return Grade{Result: *failure}, nil
 	}
@@ -59,7 +63,6 @@ func attempt(
 		answer = open
 	}
 	changes := l.changesBeyondTasks(ctx, ex) // the learner may go on editing during the checks
-	source := l.sourceOf(ex)
 	evidence, err := collect(ctx, env, l, ex, answer, measured)
 	if err != nil {
 		l.keepInterrupted(ctx, ex, answer)
@@ -80,12 +83,14 @@ func attempt(
 	return Grade{result, evidence}, err
 }
 
-// sourceOf returns the files of a task as the learner's class gets them, or nil for another exercise.
-func (l *Lab) sourceOf(ex format.Exercise) []exercise.SourceFile {
+// keepSource keeps the files of a task for the learner's class, and returns them. It returns nil for another exercise.
+func (l *Lab) keepSource(ex format.Exercise) ([]exercise.SourceFile, error) {
 	if ex.Edit == nil || l.Folder() == nil {
-		return nil
+		return nil, nil
 	}
-	return workbench.Files{Absolute: l.Source}.SourceOf(ex.Edit.Files)
+
+	source := workbench.Files{Absolute: l.Source}.SourceOf(ex.Edit.Files)
+	return source, l.Sheet().KeepSource(ex, source)
 }
 
 // collect returns the evidence for an attempt. For a number, it reuses an earlier measurement of the same lab if it

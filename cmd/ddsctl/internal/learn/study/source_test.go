@@ -22,7 +22,6 @@ func TestAPassedTaskHasItsOwnFilesAsSourceAndSaysSoBefore(t *testing.T) {
 		ex := editTask()
 		ex.Edit.Files = []string{"twemproxy.yml"}
 		f := fakelab.New(t, ex)
-		f.Prints = func() string { return "PONG" }
 		student := client.Member{Joined: class.Joined{Class: "Autumn", ID: "0123456789abcdef", Name: "Ada"}}
 		student.ByHand = true
 		require.NoError(t, student.Save(member.File()))
@@ -30,14 +29,19 @@ func TestAPassedTaskHasItsOwnFilesAsSourceAndSaysSoBefore(t *testing.T) {
 		tutor := graderOf(f)
 		dir := tutor.Copy(t.Context(), ex).Dir
 		require.NoError(t, tutor.Prepare(t.Context(), ex))
-		require.Contains(t, f.Shown.String(), "when you pass, Autumn gets your twemproxy.yml, and no other file")
+		require.Contains(t, f.Shown.String(), "Autumn gets your twemproxy.yml, and no other file")
 
 		given, err := f.Files.File("twemproxy.yml")
 		require.NoError(t, err)
 		edited := string(given) + "# mine\n"
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "twemproxy.yml"), []byte(edited), 0o600))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "notes.txt"), []byte("private"), 0o600))
+		f.Prints = func() string { return "no" }
+		require.False(t, tries(t, tutor, ex, ""), f.Shown.String())
+		require.Len(t, member.LastAttempts(student, nil), 1)
+		f.Prints = func() string { return "PONG" }
 		require.True(t, tries(t, tutor, ex, ""), f.Shown.String())
+		require.Empty(t, member.LastAttempts(student, nil), "the pass replaces it")
 
 		evidence, err := score.For(f.Files.Slug, "").Evidence(ex.ID)
 		require.NoError(t, err)

@@ -102,6 +102,7 @@ func (g *Grader) apply(ctx context.Context, b *taskCopy, ex format.Exercise) boo
 	err := g.start(ctx, b, ex)
 	if err != nil && ctx.Err() == nil {
 		g.reportSlip(ctx, err)
+		_ = b.lab.Sheet().KeepSource(ex, b.files.SourceOf(ex.Edit.Files)) // the next check reports an error
 	}
 	return err == nil
 }

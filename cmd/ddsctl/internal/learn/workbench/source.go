@@ -2,14 +2,18 @@ package workbench
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"io/fs"
 	"os"
 	"path"
 	"slices"
+	"strings"
+	"unicode"
 	"unicode/utf8"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/handin"
+	"github.com/ddsctl/ddsctl/internal/base/files/charset"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
@@ -40,7 +44,7 @@ func (f Files) SourceOf(names []string) (files []exercise.SourceFile) {
 		room -= file.Size()
 		if room < 0 || len(files) == exercise.MaxSourceFiles-1 {
 			rest := fmt.Sprintf("and %d more", len(names)-i)
-			return append(files, exercise.SourceFile{Name: rest, Omitted: "too many"})
+			return append(files, exercise.SourceFile{Name: rest, Omitted: handin.TooMany})
 		}
 		files = append(files, file)
 	}
@@ -48,26 +52,47 @@ func (f Files) SourceOf(names []string) (files []exercise.SourceFile) {
 }
 
 func (f Files) sourceFile(name string, room int) exercise.SourceFile {
-	file, dir := exercise.SourceFile{Name: name}, os.DirFS(f.Absolute)
+	const widest = 2 // UTF-16 needs two bytes for a letter
+
+	dir := os.DirFS(f.Absolute)
+	omitted := func(why string) exercise.SourceFile { return exercise.SourceFile{Name: name, Omitted: why} }
 	if isLinked(dir, name) {
-		file.Omitted = "a link"
-		return file
+		return omitted(handin.Link)
 	}
-	if info, err := fs.Stat(dir, name); err == nil && info.Size() > int64(room-len(name)) {
-		file.Omitted = score.TooLarge
-		return file
+	if info, err := fs.Stat(dir, name); err == nil && info.Size() > int64(widest*room) {
+		return omitted(handin.TooLarge)
+	}
+	content, err := userfile.ReadIn(dir, name, userfile.Text)
+	if err != nil {
+		return omitted(handin.Unreadable)
 	}
 
-	switch text, err := userfile.ReadIn(dir, name, userfile.Text); {
-	case err != nil:
-		file.Omitted = "unreadable"
-	case !utf8.Valid(text) || bytes.IndexByte(text, 0) >= 0:
-		file.Omitted = "not UTF-8 text"
-	default:
-		file.Text = string(text)
+	file := exercise.SourceFile{Name: name}
+	file.Text, file.Encoding = inUTF8(content)
+	switch {
+	case file.Encoding != "" && strings.ContainsFunc(file.Text, isBinary):
+		return omitted(handin.NotText)
+	case file.Size() > room:
+		return omitted(handin.TooLarge)
 	}
 	return file
 }
+
+// inUTF8 returns the text of a file, and its encoding unless that is UTF-8. If the encoding is unknown, the code stays
+// readable, and the other letters are replaced.
+func inUTF8(content []byte) (text, encoding string) {
+	if utf8.Valid(content) && bytes.IndexByte(content, 0) < 0 {
+		return string(content), ""
+	}
+
+	text, guess, err := charset.Decode(content)
+	if err != nil || strings.ContainsFunc(text, isBinary) {
+		return strings.ToValidUTF8(string(content), "\uFFFD"), "an unknown encoding"
+	}
+	return text, cmp.Or(guess.Encoding, "UTF-16")
+}
+
+func isBinary(r rune) bool { return unicode.IsControl(r) && !unicode.IsSpace(r) }
 
 // isLinked reports whether a file or one of its folders is a link, which could lead to the learner's other files.
 func isLinked(dir fs.FS, name string) bool {
