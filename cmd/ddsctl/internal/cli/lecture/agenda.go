@@ -54,6 +54,7 @@ func (n notes) entry(e lecture.Entry, start int) {
 	n.field("from", name)
 	n.field("builds on", buildsOn(e))
 	n.field("fixes", e.Fixes)
+	n.field("warning", homeworkWarning(e))
 
 	if e.Kind == lecture.Question {
 		n.field("question", e.Text)
@@ -99,6 +100,16 @@ func buildsOn(e lecture.Entry) string {
 		}
 	}
 	return strings.Join(all, ", ")
+}
+
+func homeworkWarning(e lecture.Entry) string {
+	switch {
+	case e.Homework == nil:
+		return ""
+	case e.Kind == lecture.Question:
+		return "this answers homework in " + e.Homework.String()
+	}
+	return "this solves homework in " + e.Homework.String() + "; the lecture asks before it shows the solution"
 }
 
 func evidence(e lecture.Entry) string {

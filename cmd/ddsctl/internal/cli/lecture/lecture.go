@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/class"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture"
@@ -30,6 +31,9 @@ command offers to resume it, with its votes and addresses.
 Only the voting page is reachable from the network, and only this terminal
 controls the lecture. Votes are anonymous and earn no points.
 
+If you teach a class from this machine, the lecture marks its open homework, and
+asks before it shows the solution of an assigned task.
+
 The lecture starts one lab at a time, and removes it afterwards. It asks before
 it uses a lab that is running. Without an engine, it plays the lab's recording.`,
 		Example: `  ddsctl lecture sharded-redis
@@ -47,6 +51,7 @@ it uses a lab that is running. Without an engine, it plays the lab's recording.`
 				o.Listen = "" // a resumed lecture has its own
 			}
 			o.Labs = args
+			o.Homework = class.OpenHomework(cmd.Context(), ws.Console)
 			if !dryRun {
 				return lecture.Give(cmd.Context(), ws, o)
 			}

@@ -103,6 +103,9 @@ func (l *lecture) menu(heading string) slide.Block {
 		case it.Exercise != nil:
 			note = "solution"
 		}
+		if it.homework != nil {
+			note += ", homework"
+		}
 		if it.Phase == resolved {
 			note += ", done"
 		}

@@ -50,6 +50,9 @@ type item struct {
 	idea     string         // one sentence about that solution
 	demo     *lesson.Step   // what the lab plays for it, or nil
 	scene    moment.Step    // of the demo
+
+	homework  *Homework // nil unless its exercise is in an open assignment
+	isCleared bool      // the lecturer has agreed to show its solution
 }
 
 // diagramID is the ID of the item that every lab begins with.

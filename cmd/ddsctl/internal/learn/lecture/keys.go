@@ -53,7 +53,8 @@ func (l *lecture) actions(ctx context.Context) (all actions) {
 	switch it := l.item(); l.cover {
 	case uncovered:
 		l.offerSteps(ctx, &all)
-		all.offer(it.Phase == resolved && l.run == nil && len(it.details()) > 0, "e", "explain", covering(details))
+		isOver := it.Phase == resolved && l.run == nil && !it.isWithheld()
+		all.offer(isOver && len(it.details()) > 0, "e", "explain", covering(details))
 	case questionMenu, extraMenu:
 		all.offer(true, enter, "show it", l.choose)
 	case farewell:
@@ -81,6 +82,12 @@ func (l *lecture) actions(ctx context.Context) (all actions) {
 // stays short.
 func (l *lecture) offerSteps(ctx context.Context, all *actions) {
 	it := l.item()
+	if it.isWithheld() {
+		all.offer(true, "n", "skip it", l.next)
+		all.offer(true, "y", "show the solution", func() { it.isCleared = true })
+		return
+	}
+
 	idle := l.run == nil
 	unanswered := it.isQuestion() && it.Phase != resolved
 	canReplay := l.recordedStep(it) != nil

@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/scenarios/class"
 )
 
 // Options configure a lecture.
@@ -26,6 +27,8 @@ type Options struct {
 	Listen    string // by default, that of the resumed lecture, or DefaultListen
 	URL       string // the address that students open; by default, that of Listen
 	Recording string // a file of `lab test --record`; by default, the embedded one
+	// Homework has the open assignments of the lecturer's classes.
+	Homework []class.Assignment
 }
 
 type lecture struct {
@@ -105,6 +108,7 @@ func openLecture(ctx context.Context, all *liveLabs, o Options) (*lecture, error
 	if err != nil {
 		return nil, err
 	}
+	l.markHomework(o.Homework)
 	return l, l.useBuiltInRecordings(ctx)
 }
 

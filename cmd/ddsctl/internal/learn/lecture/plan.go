@@ -65,6 +65,7 @@ type Entry struct {
 
 	Fixes    string         `json:"fixes,omitempty"` // the ID of a question
 	BuildsOn []Prerequisite `json:"builds_on,omitempty"`
+	Homework *Homework      `json:"homework,omitempty"` // whose answer or solution the room would see
 }
 
 // Choice is an answer to a question, with the letter that the room sees.
@@ -105,6 +106,7 @@ func (l *lecture) entryOf(ctx context.Context, it *item) Entry {
 	e := Entry{Kind: Demonstration, Lab: classlabs.Ref(it.lab), Title: it.Title, Minutes: TalkMinutes, Text: it.idea}
 	if it.Exercise != nil {
 		e.ID = it.Exercise.ID
+		e.Homework = it.homework
 	}
 	if it.demo != nil {
 		e.Evidence = LiveRun

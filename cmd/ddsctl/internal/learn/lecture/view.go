@@ -47,6 +47,11 @@ func (l *lecture) slide(ctx context.Context) slide.Slide {
 		s.Caption = l.run.caption
 	}
 
+	if l.cover == uncovered && it.asksHomework() {
+		s.Status = sentences("Open homework ("+it.homework.Assignment+").", s.Status)
+		s.Ink = cell.Warn
+	}
+
 	s.Title = cmp.Or(s.Title, it.lab.Title, it.lab.Slug)
 	s.Keys = l.keys(ctx)
 	s.Recorded = l.startError() != nil && it.recorded != nil && (l.run == nil || l.run.source == recorded)
@@ -101,6 +106,8 @@ func (l *lecture) status() (string, cell.Ink) {
 		return l.run.label, cell.Warn
 	case it.isDiagram():
 		return l.labStatus()
+	case it.isWithheld():
+		return "", cell.Plain
 	case l.isTyping():
 		return "Your prediction: " + l.typed + "_", cell.Accent
 	case it.isVoting():
@@ -128,6 +135,8 @@ func (l *lecture) pages() []slide.Block {
 	switch {
 	case l.cover != uncovered:
 		return l.coverBody().Pages()
+	case it.isWithheld():
+		return it.homeworkWarning().Pages()
 	case it.isDiagram() && it.reading != nil:
 		return append(it.reading.Pages(), it.diagram.Pages()...)
 	case it.isDiagram():
