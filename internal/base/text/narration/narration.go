@@ -8,29 +8,59 @@ import (
 	"strings"
 )
 
+// nodeEffects has a clause for each kind of fault on nodes. NODE stands for its targets.
+var nodeEffects = map[string]string{
+	"kill":    "NODE is down",
+	"stop":    "NODE is down",
+	"pause":   "NODE is frozen",
+	"restart": "NODE restarts",
+	"isolate": "NODE is cut off from the network",
+	"clock":   "the clock of NODE is wrong",
+	"cpu":     "NODE has less CPU time",
+	"memory":  "NODE has less memory",
+	"stress":  "NODE is busy with other work",
+	"disk":    "the disk of NODE is full",
+	"io":      "file access on NODE is slow or fails",
+	"dns":     "name lookups on NODE are slow or fail",
+}
+
+// linkEffects has a clause for each kind of fault on links. LINK stands for words such as "from a to b".
 var linkEffects = map[string]string{
-	"delay": "are delayed", "cut": "are dropped", "loss": "get lost", "rate": "are throttled",
+	"delay":      "packets LINK are delayed",
+	"cut":        "packets LINK are dropped",
+	"loss":       "packets LINK get lost",
+	"rate":       "packets LINK are throttled",
+	"corrupt":    "some packets LINK are damaged",
+	"duplicate":  "some packets LINK arrive twice",
+	"reorder":    "some packets LINK arrive out of order",
+	"reset":      "connections LINK are refused",
+	"slow-close": "connections LINK close late",
+	"request":    "some requests LINK go wrong",
 }
 
 // Fault returns a clause about the effect of an active fault, such as "redis-2 is down".
 func Fault(kind string, targets ...string) string {
-	all := strings.Join(targets, ", ")
-	switch node := cmp.Or(all, "a node"); kind {
-	case "kill", "stop":
-		return node + " is down"
-	case "pause":
-		return node + " is frozen"
-	case "restart":
-		return node + " restarts"
+	all := cmp.Or(strings.Join(targets, ", "), "a node")
+	switch {
+	case nodeEffects[kind] != "":
+		return strings.Replace(nodeEffects[kind], "NODE", all, 1)
+	case linkEffects[kind] != "":
+		return strings.Replace(linkEffects[kind], "LINK", linkWords(all), 1)
+	case kind == "partition":
+		return "the network is split"
 	}
+	return "the fault " + kind + " is active" // one of a newer ddsctl
+}
 
-	if effect := linkEffects[kind]; effect != "" && len(targets) == 1 {
-		if a, b, both := strings.Cut(all, "<->"); both {
-			return fmt.Sprintf("packets between %s and %s %s", a, b, effect)
-		}
-		if a, b, link := strings.Cut(all, "->"); link {
-			return fmt.Sprintf("packets from %s to %s %s", a, b, effect)
-		}
+func linkWords(target string) string {
+	if strings.Count(target, "->") > 1 {
+		return "on several links"
 	}
-	return "the fault " + kind + " is active"
+	if a, b, both := strings.Cut(target, "<->"); both {
+		return fmt.Sprintf("between %s and %s", a, b)
+	}
+	if a, b, link := strings.Cut(target, "->"); link {
+		return fmt.Sprintf("from %s to %s", a, b)
+	}
+	return "to and from " + target
 }

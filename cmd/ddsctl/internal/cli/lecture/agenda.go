@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
+	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 )
 
 const (
@@ -62,6 +63,8 @@ func (n notes) entry(e lecture.Entry, start int) {
 			n.field("       "+c.Letter, strings.Join(strings.Fields(c.Text), " "))
 		}
 		n.field("answer", cmp.Or(e.Answer, "unknown: the author has given none"))
+		n.field("reason", e.Reason)
+		n.field("mistakes", mistakes(e))
 	} else {
 		n.field("idea", e.Text)
 	}
@@ -93,13 +96,25 @@ func (n notes) field(label, text string) {
 func buildsOn(e lecture.Entry) string {
 	var all []string
 	for _, p := range e.BuildsOn {
-		if p.Covered {
+		switch {
+		case p.Covered:
 			all = append(all, p.ID)
-		} else {
+		case p.Argument != "":
+			all = append(all, p.ID+" (the room has not seen it; to show it, name "+quote.Path(p.Argument)+" first)")
+		default:
 			all = append(all, p.ID+" (the room has not seen it)")
 		}
 	}
 	return strings.Join(all, ", ")
+}
+
+// mistakes returns a line for each wrong answer that the author has a reply to.
+func mistakes(e lecture.Entry) string {
+	var lines []string
+	for _, m := range e.Mistakes {
+		lines = append(lines, m.Answer+": "+strings.Join(strings.Fields(m.Reply), " "))
+	}
+	return strings.Join(lines, "\n")
 }
 
 func homeworkWarning(e lecture.Entry) string {

@@ -24,9 +24,10 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 vote again. Then the lab runs, measures the answer, and shows the fix. Enter
 takes the next step, the left arrow undoes it, and ? lists the keys.
 
-LAB/QUESTION asks only one question; press m to list them. Several arguments,
-from any labs, are asked in the given order. If a lecture ends early, the same
-command offers to resume it, with its votes and addresses.
+LAB/QUESTION asks only one question; press m to list them. LAB/TASK shows the
+solution of a task. Several arguments, from any labs, come in the given order.
+If a lecture ends early, the same command offers to resume it, with its votes
+and addresses.
 
 Only the voting page is reachable from the network, and only this terminal
 controls the lecture. Votes are anonymous and earn no points.
@@ -68,7 +69,7 @@ it uses a lab that is running. Without an engine, it plays the lab's recording.`
 	cmd.Flags().StringVar(&o.Recording, "recording", "",
 		"recorded lesson to play if the lab fails (default: the built-in one)")
 	_ = cmd.MarkFlagFilename("recording")
-	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "only print the agenda, with answers, evidence and minutes")
+	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "only print the agenda, with answers, reasons, evidence and minutes")
 	command.FormatFlag(cmd, ws.Console)
 	command.Needs(cmd, "output", "dry-run")
 	command.Excludes(cmd, "dry-run", "listen", "url")

@@ -113,29 +113,30 @@ func (l *lecture) partFor(s selection) (_ *part, err error) {
 	return p, nil
 }
 
-// choose returns the question with an ID. Without one, it returns all that a room can answer or, if there are none,
-// the demonstrations.
+// choose returns the question or the task with an ID. Without one, it returns all questions that a room can answer or,
+// if there are none, the demonstrations.
 func (p *part) choose(id string) ([]*item, error) {
 	var ids []string
 	var questions, others []*item
 	for _, it := range p.items {
 		switch {
-		case it.isQuestion() && it.question.ID == id:
+		case it.is(id):
+			it.isNamed = true
 			return []*item{it}, nil
-		case it.isQuestion():
-			ids = append(ids, it.question.ID)
-			if !it.declared.NeedsTerminal {
-				questions = append(questions, it)
-			}
-		case it.fixes == nil:
+		case it.isQuestion() && !it.declared.NeedsTerminal:
+			questions = append(questions, it)
+		case !it.isQuestion() && it.fixes == nil:
 			others = append(others, it)
+		}
+		if it.Exercise != nil {
+			ids = append(ids, it.Exercise.ID)
 		}
 	}
 
 	switch {
 	case id != "":
 		return nil, hint.Wrap(exit.Usagef("%s has no question %q", p.lab.Slug, id),
-			"name only the lab, or one of its questions: %s", cmp.Or(strings.Join(ids, ", "), "it has none"))
+			"name only the lab, or one of its questions or tasks: %s", cmp.Or(strings.Join(ids, ", "), "it has none"))
 	case len(questions) == 0:
 		return others, nil
 	}
@@ -147,7 +148,7 @@ func (p *part) choose(id string) ([]*item, error) {
 func (l *lecture) scheduleFixes() {
 	for _, p := range l.parts {
 		for i, fix := range p.items {
-			if !slices.Contains(l.agenda, fix.fixes) {
+			if !slices.Contains(l.agenda, fix.fixes) || fix.isNamed {
 				continue
 			}
 

@@ -9,6 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
@@ -27,15 +28,42 @@ func (it *item) caption(r recording.Recording, isMeasuring bool) string {
 	if m := evidence.Measure; m != nil && !m.To.IsZero() { // the healing afterwards is no part of the experiment
 		seen = period.Until(seen, m.To)
 	}
-	state := stateOf(seen, r.Begun(it.scene.Name))
+	begun := r.Begun(it.scene.Name)
 
 	switch ex := it.demo.Exercise; {
 	case ex == nil:
-		return sentences("The experiment: "+it.demo.Title+".", state)
+		return sentences(it.experimentWords(), stateOf(seen, begun))
 	case ex.Predict == nil:
-		return taskCaption(ex.Checks(), evidence.Checks, state, now)
+		return it.taskCaption(evidence.Checks, seen, begun)
+	default:
+		state := stateOf(seen, afterResets(ex.Predict.Number.Measure.Steps, seen, begun))
+		return it.numberCaption(evidence.Measure, isMeasuring, state, now)
 	}
-	return it.numberCaption(evidence.Measure, isMeasuring, state, now)
+}
+
+func (it *item) experimentWords() string { return "The experiment: " + it.demo.Title + "." }
+
+// afterResets returns when the last restart of a set-up began, or else begun. A restart belongs to the set-up if the
+// steps go on to another kind of fault: it only makes a node forget an earlier run.
+func afterResets(steps []format.Step, seen []telemetry.Snapshot, begun time.Time) time.Time {
+	var restarted, reset []string
+	for _, step := range steps {
+		switch {
+		case len(step.Inject) > 1 && step.Inject[0] == "restart":
+			restarted = append(restarted, step.Inject[1])
+		case len(step.Inject) > 0:
+			reset = restarted
+		}
+	}
+
+	for _, s := range seen {
+		for _, f := range s.Faults {
+			if f.Kind == "restart" && slices.Contains(reset, f.Target) && f.Start.After(begun) {
+				begun = f.Start
+			}
+		}
+	}
+	return begun
 }
 
 func (it *item) numberCaption(sample *exercise.Sample, isMeasuring bool, state string, now time.Time) string {
@@ -65,10 +93,15 @@ func (it *item) endsWithEvent() bool {
 	return len(steps) > 1 && steps[len(steps)-1].Run != nil
 }
 
-func taskCaption(checks []format.Check, samples []exercise.Sample, state string, now time.Time) string {
+func (it *item) taskCaption(samples []exercise.Sample, seen []telemetry.Snapshot, begun time.Time) string {
+	checks, last := it.demo.Exercise.Checks(), seen[len(seen)-1]
+	state, now := stateOf(seen, begun), last.Time
 	for i, s := range samples[:min(len(samples), len(checks))] {
 		if s.To.Before(now) {
 			continue
+		}
+		if i > 0 && len(checks[i].Steps) > 0 && len(last.Faults) == 0 { // an earlier check's fault is not its subject
+			state = stateOf(seen, samples[i-1].To)
 		}
 		if !now.Before(s.From) {
 			return sentences(state, "Checking: "+checks[i].Text+".")
@@ -77,6 +110,10 @@ func taskCaption(checks []format.Check, samples []exercise.Sample, state string,
 			return cmp.Or(state, settingUp)
 		}
 		break
+	}
+
+	if it.fixes == nil {
+		return cmp.Or(state, it.experimentWords())
 	}
 	return cmp.Or(state, "The lab runs with the change.")
 }

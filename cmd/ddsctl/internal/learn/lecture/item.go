@@ -51,6 +51,7 @@ type item struct {
 	demo     *lesson.Step   // what the lab plays for it, or nil
 	scene    moment.Step    // of the demo
 
+	isNamed   bool      // an argument of the lecture names it
 	homework  *Homework // nil unless its exercise is in an open assignment
 	isCleared bool      // the lecturer has agreed to show its solution
 }
@@ -151,6 +152,14 @@ func questionShownBy(s lesson.Step, lab *labs.Lab, items []*item) *item {
 }
 
 func (it *item) isDiagram() bool { return it.ID == diagramID }
+
+// is reports whether the item is the question or the task with an ID.
+func (it *item) is(id string) bool { return it.Exercise != nil && it.Exercise.ID == id }
+
+// runs reports whether the lab plays the exercise with an ID for the item, as it does to answer some questions.
+func (it *item) runs(id string) bool {
+	return it.demo != nil && it.demo.Exercise != nil && it.demo.Exercise.ID == id
+}
 
 func (it *item) isQuestion() bool { return it.question != nil }
 

@@ -129,8 +129,8 @@ func TestOneQuestionCanBeNamed(t *testing.T) {
 		assert.Equal(t, want, [2]string{ref, question})
 	}
 
-	_, err = newLecture((&room{t: t}).selections([]string{"rate-limiting/burst"}), "", time.Now)
-	assert.Contains(t, hint.Of(err), "questions: refused, two-limit")
+	_, err = newLecture((&room{t: t}).selections([]string{"rate-limiting/bursts"}), "", time.Now)
+	assert.Contains(t, hint.Of(err), "questions or tasks: refused, as-allowed, burst, two-limit")
 }
 
 func TestTheLabIsPreparedDuringTheVoteAndOutOfSight(t *testing.T) {

@@ -56,6 +56,9 @@ type Entry struct {
 	Text    string   `json:"text,omitempty"` // the question, or the idea of a fix, in Markdown
 	Choices []Choice `json:"choices,omitempty"`
 	Answer  string   `json:"answer,omitempty"` // the author's letter, or number with its unit; "" if there is none
+	// Reason is the author's explanation of the answer, in Markdown.
+	Reason   string    `json:"reason,omitempty"`
+	Mistakes []Mistake `json:"mistakes,omitempty"`
 
 	Evidence       Evidence `json:"evidence,omitempty"`
 	HasRecording   bool     `json:"has_recording,omitempty"`   // which can replace the live run
@@ -74,10 +77,18 @@ type Choice struct {
 	Text   string `json:"text"`
 }
 
+// Mistake is a wrong answer that the author has a reply to.
+type Mistake struct {
+	Answer string `json:"answer"` // a letter, "too low" or "too high"
+	Reply  string `json:"reply"`
+}
+
 // Prerequisite is an exercise that a question builds on.
 type Prerequisite struct {
 	ID      string `json:"id"`
 	Covered bool   `json:"covered"` // it comes earlier in the agenda
+	// Argument adds it to the lecture. It is "" if it is covered, or if a lecture cannot show it.
+	Argument string `json:"argument,omitempty"`
 }
 
 // PlanOf returns what Give would lead through. It needs neither a terminal nor an engine.
@@ -143,6 +154,14 @@ func (e *Entry) describeQuestion(ctx context.Context, it *item) {
 		e.Answer = it.known.Spell(it.known.Answer)
 	}
 
+	e.Reason = it.explanation()
+	replies := poll.Result{Question: it.question}
+	for _, mistake := range replies.PossibleMistakes() {
+		if reply := replies.Reply(mistake); reply != "" {
+			e.Mistakes = append(e.Mistakes, Mistake{Answer: mistake, Reply: reply})
+		}
+	}
+
 	var o outcome
 	switch {
 	case it.demo == nil:
@@ -178,10 +197,12 @@ func (l *lecture) runMinutes(it *item) int {
 // prerequisites returns the exercises that a question needs, and whether they are among the earlier items.
 func (it *item) prerequisites(earlier []*item) (all []Prerequisite) {
 	for _, id := range it.Exercise.Needs {
-		covers := func(other *item) bool {
-			return other.part == it.part && other.Exercise != nil && other.Exercise.ID == id
+		covers := func(other *item) bool { return other.part == it.part && (other.is(id) || other.runs(id)) }
+		p := Prerequisite{ID: id, Covered: slices.ContainsFunc(earlier, covers)}
+		if !p.Covered && slices.ContainsFunc(it.items, covers) {
+			p.Argument = classlabs.Ref(it.lab) + "/" + id
 		}
-		all = append(all, Prerequisite{ID: id, Covered: slices.ContainsFunc(earlier, covers)})
+		all = append(all, p)
 	}
 	return all
 }

@@ -43,7 +43,7 @@ func (l *lecture) following() (index int, ok bool) {
 	}
 
 	for _, it := range l.ahead() {
-		if it.fixes == nil || it.fixes.Phase == resolved {
+		if it.fixes == nil || it.isNamed || it.fixes.Phase == resolved {
 			return slices.Index(l.items, it), true
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/lecture/spoken"
 	"github.com/ddsctl/ddsctl/internal/answer"
+	"github.com/ddsctl/ddsctl/internal/draw/card"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
@@ -51,10 +52,14 @@ func (q *Question) Read(text string) (string, error) {
 
 // Spell returns a vote with its unit.
 func (q *Question) Spell(vote string) string {
-	if n := q.Predict.Number; n != nil && vote != "" {
+	switch n := q.Predict.Number; {
+	case n == nil || vote == "":
+		return vote
+	case vote == "1":
+		return card.Number(card.Measured, "", 1, n.Unit).Text // with the singular
+	default:
 		return strings.TrimSpace(vote + " " + n.Unit)
 	}
-	return vote
 }
 
 // Value returns the number of a vote that Read has returned.
@@ -202,6 +207,20 @@ func (r *Result) Reply(mistake string) string {
 	sentences, _ := r.Misconceptions.Sentences(r.ID) // they were checked when the lab was read
 	ofNumbers := map[string]string{tooLow: format.TooLow, tooHigh: format.TooHigh}
 	return spoken.Reply(sentences[cmp.Or(r.keys[mistake], ofNumbers[mistake])])
+}
+
+// PossibleMistakes returns the letters of the wrong choices, or the two ways of missing a number.
+func (r *Result) PossibleMistakes() (all []string) {
+	if r.Predict.Number != nil {
+		return []string{tooLow, tooHigh}
+	}
+
+	for _, c := range r.Options {
+		if r.Mistake(c.Key) != "" {
+			all = append(all, c.Key)
+		}
+	}
+	return all
 }
 
 // Mistakes counts the votes by their Mistake.
