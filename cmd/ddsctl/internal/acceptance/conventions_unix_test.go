@@ -209,7 +209,8 @@ func socketsAreUnreachable(t *testing.T, online []invocation) {
 			name := s.line + ", " + behaviour
 			assert.Equal(t, exit.Unreachable, code, "%s: %s", name, said)
 			assert.Contains(t, out+said, "cannot reach the container engine at "+host, name)
-			assert.Contains(t, said, "`ddsctl doctor` checks more", name)
+			isDoctor := strings.HasPrefix(s.line, "doctor") && !strings.Contains(s.line, "--fix")
+			assert.Equal(t, !isDoctor, strings.Contains(said, "`ddsctl doctor` checks more"), name)
 			assert.NotContains(t, out+said, "API version", name)
 		}
 	}
