@@ -84,7 +84,7 @@ func solvesAPythonTask(r resident) {
 	const lab = "retry-storm"
 	dir := filepath.Join(r.home, "my-"+lab)
 	r.run("lab", "init", lab, dir)
-	solution, err := os.ReadFile(filepath.Join(dir, "retry_budget.py"))
+	solution, err := openLab(r.t, lab).File("retry_budget.py")
 	require.NoError(r.t, err)
 	require.NoError(r.t, os.WriteFile(filepath.Join(dir, "retry.py"), solution, 0o644))
 
@@ -108,14 +108,16 @@ func writesAProgram(r resident) {
 
 func designsASystem(r resident) {
 	dir := filepath.Join(r.home, "search")
-	round := []string{"design", "search", dir, "--once", "--round", "1"}
-	out, said, code := r.try(round...)
-	require.Equal(r.t, exit.Unmet, code, "the naive design: %s%s", said, out)
+	s := r.screen(24, 80, noColor, "design", "search", dir, "--round", "1")
+	s.sees("✗ 1 It works", "the index does not fit")
 
 	solution, err := openLab(r.t, "design-search").Solution("ring/compose.yaml")
 	require.NoError(r.t, err)
 	require.NoError(r.t, writeFile(filepath.Join(dir, "compose.yaml"), string(solution)))
-	r.run(round...)
+	s.sees("leaf-a")
+	s.sees("✓ 1 It works", "✓ cost at most")
+	s.press("q\r")
+	s.sees("you have the points of 1 of 4 rounds")
 }
 
 // mountingLab has an experiment that needs the page, and then changes it.
@@ -151,8 +153,9 @@ func testsALabWithAWritableMount(r resident) {
 func cannotPassACommentAsAFix(r resident) {
 	text, code := r.compareWithHead(r.shop(filepath.Join(r.home, "shop")))
 
-	require.Equal(r.t, exit.Failed, code)
-	require.Contains(r.t, text, "The fault hurts neither side", "both have the page")
+	require.Equal(r.t, exit.Unmet, code)
+	require.Contains(r.t, text, "no clear difference")
+	require.Contains(r.t, text, " 0 the control", "it has the page, so no request fails")
 	r.requireNoCopyLeft()
 }
 

@@ -25,6 +25,11 @@ func (p Probe) Folder(ctx context.Context) string {
 	return os.TempDir()
 }
 
+// Mark puts a marker into a new folder. Check looks for it if a mount in that folder has no files of its own.
+func Mark(folder string) error {
+	return os.WriteFile(filepath.Join(folder, "marker-"+rand.Text()), []byte("ddsctl"), 0o600)
+}
+
 // seesMarkerIn reports whether the engine sees a new file in a folder.
 func (p Probe) seesMarkerIn(ctx context.Context, parent string) (seen bool, err error) {
 	if err := os.MkdirAll(parent, 0o700); err != nil {
@@ -36,7 +41,7 @@ func (p Probe) seesMarkerIn(ctx context.Context, parent string) (seen bool, err 
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
 
-	if err := os.WriteFile(filepath.Join(folder, rand.Text()), []byte("marker"), 0o600); err != nil {
+	if err := Mark(folder); err != nil {
 		return false, err
 	}
 	path, err := filepath.EvalSymlinks(folder) // as the sources of mounts are

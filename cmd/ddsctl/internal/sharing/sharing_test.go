@@ -137,6 +137,17 @@ func TestTheRemedyFitsTheFolderAndTheEngine(t *testing.T) {
 	assert.Contains(t, hint.Of(err), "ssh://server is on another machine, run ddsctl there")
 }
 
+func TestACopyWithOnlyEmptyFilesIsCheckedByItsMarker(t *testing.T) {
+	box := sandbox.Sandbox(folderWith(t, "mounts/flags/empty"))
+	require.NoError(t, Mark(box.Path()))
+	mounts := MountsOf(mounting(t.TempDir(), box.Path("mounts", "flags")), box)
+
+	_, err := mounts.Check(t.Context(), machine{}.probe())
+	require.ErrorContains(t, err, "cannot see the private copy")
+	_, err = mounts.Check(t.Context(), machine{shared: box.Path()}.probe())
+	require.NoError(t, err)
+}
+
 func TestACopyDoesNotStartUnchecked(t *testing.T) {
 	project, broken := mounting(folderWith(t, "main.py"), "."), machine{broken: errors.New("no such image")}
 

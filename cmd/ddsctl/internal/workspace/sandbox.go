@@ -41,6 +41,9 @@ func (ws *Workspace) InSandbox(ctx context.Context, use func(*Workspace) error) 
 		err = errors.Join(err, inside.removeCopies(ctx), inside.removeSandboxFolder(ctx))
 	}()
 
+	if err := sharing.Mark(inside.Sandbox.Path()); err != nil {
+		return fmt.Errorf("prepare a temporary folder: %w", err)
+	}
 	return use(&inside)
 }
 
