@@ -76,7 +76,8 @@ func gradeKeepingPoints(ex format.Exercise, e Evidence) Result {
 			return then
 		}
 		timedOut = timedOut || then.timedOut()
-		if e.Criteria != "" && then.Points > result.Points { // without a fingerprint, a part may fit by chance
+		replaces := then.Points > result.Points || needsOtherSample(ex, released)
+		if e.Criteria != "" && replaces { // without a fingerprint, a part may fit by chance
 			result = then
 		}
 	}
@@ -85,6 +86,15 @@ func gradeKeepingPoints(ex format.Exercise, e Evidence) Result {
 		result.Criteria = ""
 	}
 	return result
+}
+
+// needsOtherSample reports whether only one of two versions of a question takes its number from a command. Neither can
+// then read the other's evidence.
+func needsOtherSample(ex, released format.Exercise) bool {
+	byCommand := func(ex format.Exercise) bool {
+		return ex.Predict != nil && ex.Predict.Number != nil && ex.Predict.Number.Measure.Command != nil
+	}
+	return byCommand(ex) != byCommand(released)
 }
 
 func (r Result) timedOut() bool {

@@ -16,174 +16,135 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
 )
-
-const pythonLibrary = "../../../images/python/files"
-
-// programTask is a task whose checks run the learner's program in the harness. The variant has its solution.
-type programTask struct{ lab, exercise, variant string }
 
 var (
-	counterTask  = programTask{"concurrent-updates", "lose-nothing", "compare"}
-	fencingTask  = programTask{"etcd-locks", "fence-it", "fencing"}
-	scalerTask   = programTask{"queue-autoscaling", "zero", "little"}
-	mailerTask   = programTask{"signup-flow", "once-each", "careful"}
-	sharderTask  = programTask{"signup-flow", "in-order", "careful"}
-	budgetTask   = programTask{"retry-storm", "budget", "budget"}
-	backoffTask  = programTask{"thundering-herd", "backoff", "gentle"}
-	bulkheadTask = programTask{"optional-dependency", "bulkhead", "bulkhead"}
-	deadlineTask = programTask{"deadlines", "pass-on", "deadline"}
+	counterTask  = programTask{"concurrent-updates", "lose-nothing"}
+	fencingTask  = programTask{"etcd-locks", "fence-it"}
+	scalerTask   = programTask{"queue-autoscaling", "zero"}
+	mailerTask   = programTask{"signup-flow", "once-each"}
+	budgetTask   = programTask{"retry-storm", "budget"}
+	backoffTask  = programTask{"thundering-herd", "backoff"}
+	bulkheadTask = programTask{"optional-dependency", "bulkhead"}
+	deadlineTask = programTask{"deadlines", "pass-on"}
+	loginTask    = programTask{"faas-2fa", "once"}
 )
 
-var programTasks = []programTask{
-	counterTask, fencingTask, scalerTask, mailerTask, sharderTask, budgetTask, backoffTask, bulkheadTask, deadlineTask,
-}
-
-func openLab(t *testing.T, slug string) *labs.Lab {
-	lab, err := labs.Open(t.Context(), slug, labs.Options{})
-	require.NoError(t, err)
-	return lab
-}
-
-func (task programTask) open(t *testing.T) (*labs.Lab, format.Exercise) {
-	lab := openLab(t, task.lab)
-	for _, ex := range lab.Format.Exercises {
-		if ex.ID == task.exercise {
-			return lab, ex
-		}
-	}
-	require.FailNow(t, "no such exercise", task.exercise)
-	return nil, format.Exercise{}
-}
-
-// solution returns the program of the task's variant.
-func (task programTask) solution(t *testing.T) string {
-	lab, ex := task.open(t)
-	text, err := lab.File(lab.Format.Variants[task.variant].Files[ex.Edit.Files[0]])
-	require.NoError(t, err)
-	return string(text)
-}
-
-// runCheck runs the arguments of python3 in a folder, with a shorter time for an endless loop if one is given. It
-// prints the check's output if that fails.
-const runCheck = `
-import subprocess, sys
-folder, max_running, arguments = %q, %g, [%s]
-child = f"""
-import runpy, sys, harness, tier_settings
-tier_settings.FILE, sys.argv = {folder!r} + "/tier.yaml", {arguments!r}
-harness.MAX_RUNNING = {max_running} or harness.MAX_RUNNING
-sys.path.insert(0, {folder!r})
-runpy.run_path(sys.argv[0], run_name="__main__")
-"""
-result = subprocess.run([sys.executable, "-B", "-c", child], capture_output=True, text=True, timeout=300)
-if result.returncode:
-    print((result.stdout + result.stderr).strip() or result.returncode, end="")
-`
-
-// rejection runs the task's checks of a program on this machine, and returns the report of the first that fails.
-func (task programTask) rejection(t *testing.T, program string, maxRunning float64) string {
-	ostest.NeedsUnix(t, "the paths and files of a container")
-	lab, ex := task.open(t)
-	dir := t.TempDir()
-	_, err := labs.InitForLearner(t.Context(), task.lab, dir)
-	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(filepath.Join(dir, ex.Edit.Files[0]), []byte(program), 0o600))
-
-	inFolder := strings.NewReplacer("/program/", dir+"/", "/app/", dir+"/")
-	for _, c := range ex.Edit.Checks {
-		if !check.IsScript(c.Command) {
-			continue
-		}
-		if settings, err := lab.File(c.Command.Node + ".yaml"); err == nil {
-			require.NoError(t, os.WriteFile(filepath.Join(dir, "tier.yaml"), settings, 0o600))
-		}
-
-		arguments := fmt.Sprintf("%q, %q", inFolder.Replace(c.Command.Run[1]), inFolder.Replace(c.Command.Run[2]))
-		if why := ostest.Python(t, fmt.Sprintf(runCheck, dir, maxRunning, arguments), pythonLibrary); why != "" {
-			return why
-		}
-	}
-	return ""
-}
-
-func TestTheVariantOfAProgramHasTheSolutionOfItsTaskAndPasses(t *testing.T) {
-	for _, task := range programTasks {
-		t.Run(task.exercise, func(t *testing.T) {
-			lab, ex := task.open(t)
-			solutions, err := lab.ModelSolutions()
-			require.NoError(t, err)
-			untouched, err := lab.File(ex.Edit.Files[0])
-			require.NoError(t, err)
-
-			program := string(untouched)
-			for _, edit := range solutions[ex.ID].Edits {
-				program, err = edit.Apply(program)
-				require.NoError(t, err)
-			}
-			require.Equal(t, task.solution(t), program)
-			require.Empty(t, task.rejection(t, program, 0))
+func TestTheModelSolutionOfEveryProgramPasses(t *testing.T) {
+	for _, task := range programTasks(t) {
+		t.Run(task.String(), func(t *testing.T) {
+			require.Empty(t, task.rejectionOf(t, task.solved(t), 0))
 		})
 	}
 }
 
-func TestEveryCheckThatRunsAProgramCanBeRepeatedByHand(t *testing.T) {
-	catalogue, err := labs.Catalogue()
-	require.NoError(t, err)
+func TestTheVariantOfAProgramHasTheSolutionOfItsTask(t *testing.T) {
+	for task, variant := range map[programTask]string{
+		counterTask: "compare", fencingTask: "fencing", scalerTask: "little", mailerTask: "careful",
+		{"signup-flow", "in-order"}: "careful", budgetTask: "budget", backoffTask: "gentle", bulkheadTask: "bulkhead",
+		deadlineTask: "deadline", loginTask: "careful",
+	} {
+		lab, ex := task.open(t)
+		text, err := lab.File(lab.Format.Variants[variant].Files[programsOf(ex)[0]])
 
-	var found, listed []string
-	for _, entry := range catalogue {
-		lab := openLab(t, entry.Slug)
-		for _, ex := range lab.Format.Exercises {
-			for _, c := range ex.Checks() {
-				if !check.RunsProgram(c.Command) {
-					continue
-				}
-				found = append(found, entry.Slug+"/"+ex.ID)
-				require.True(t, check.IsScript(c.Command), c.Text)
+		require.NoError(t, err)
+		require.Equal(t, task.solution(t), string(text), task)
+	}
+}
 
-				node := lab.Project.Services[c.Command.Node]
-				isScript := func(config types.ServiceConfigObjConfig) bool { return config.Target == c.Command.Run[1] }
-				require.True(t, slices.ContainsFunc(node.Configs, isScript), "%s lacks the script", node.Name)
-				require.Equal(t, "ddsctl/python", node.Image, "only this image has the harness")
+func TestEveryProgramIsFirstCheckedByAScriptThatCanBeRepeatedByHand(t *testing.T) {
+	for _, task := range programTasks(t) {
+		lab, ex := task.open(t)
+		require.True(t, check.IsScript(ex.Edit.Checks[0].Command), "%s does not begin in the harness", task)
+
+		for _, c := range ex.Checks() {
+			if !check.RunsProgram(c.Command) {
+				continue
+			}
+			require.True(t, check.IsScript(c.Command), c.Text)
+
+			node, script := lab.Project.Services[c.Command.Node], c.Command.Run[1]
+			if node.Image == "ddsctl/functions" {
+				require.FileExists(t, functionLibrary+script)
+				continue
+			}
+			isScript := func(config types.ServiceConfigObjConfig) bool { return config.Target == script }
+			require.True(t, slices.ContainsFunc(node.Configs, isScript), "%s lacks the script", node.Name)
+			require.Equal(t, "ddsctl/python", node.Image, "no other image has the harness")
+		}
+	}
+}
+
+// firstFunction matches a program up to the body of its first function.
+var firstFunction = regexp.MustCompile(`(?s)^.*?\ndef [^\n]*\n(    """.*?"""\n)?`)
+
+func TestEveryTaskNamesTheLineOfASlipAndShowsThePrints(t *testing.T) {
+	const endless = ` has been running for [\d.]+ s: is this an endless loop`
+	slips := map[string]struct {
+		line, want string
+		maxRunning float64
+	}{
+		"an endless loop":      {"while True: abs(1)", endless, 0.3},
+		"an endless operation": {"9**9**9", endless, 0.3},
+		"a blocked thread":     {"import threading; threading.Event().wait()", " never stops waiting", 0},
+		"an exception":         {"misspelt", ": NameError: name 'misspelt' is not defined", 0},
+	}
+
+	for _, task := range programTasks(t) {
+		_, ex := task.open(t)
+		for _, file := range programsOf(ex) {
+			for name, slip := range slips {
+				t.Run(path.Join(task.String(), file, name), func(t *testing.T) {
+					files := task.solved(t)
+					head := firstFunction.FindString(files[file])
+					require.NotEmpty(t, head)
+					body := files[file][len(head):]
+					files[file] = head + "    print('the answer is', 42)\n    " + slip.line + "\n" + body
+
+					report := task.rejectionOf(t, files, slip.maxRunning)
+
+					place := fmt.Sprintf("%s, line %d", path.Base(file), strings.Count(head, "\n")+2)
+					require.Regexp(t, "^"+place+slip.want, report)
+					require.Equal(t, 1, strings.Count(report, place), report)
+					require.Contains(t, report, "\n"+check.PrintsHeading+"\nthe answer is 42")
+				})
 			}
 		}
 	}
-
-	for _, task := range programTasks {
-		listed = append(listed, task.lab+"/"+task.exercise)
-	}
-	require.ElementsMatch(t, listed, slices.Compact(found))
 }
 
-// firstFunction matches a program up to the end of the docstring of its first function.
-var firstFunction = regexp.MustCompile(`(?s)^.*?\ndef [^\n]*\n    """.*?"""\n`)
+func TestAPausedNodeDoesNotFailACheck(t *testing.T) {
+	const script = `
+import harness, os, signal, subprocess
+harness.MAX_RUNNING, harness.MAX_BLOCKED = 0.3, 1
+harness.watch("none.py")
+subprocess.run(f"kill -STOP {os.getpid()}; sleep 2; kill -CONT {os.getpid()}", shell=True)
+harness.succeed()
+`
+	ostest.NeedsUnix(t, "signals")
 
-func TestEveryTaskNamesTheLineOfASlipAndShowsThePrints(t *testing.T) {
-	const prints = "\n" + check.PrintsHeading + "\nthe answer is 42"
-	for _, task := range programTasks {
-		for name, c := range map[string]struct {
-			line, want string
-			maxRunning float64
-		}{
-			"an endless loop":  {"while True: abs(1)", ` has been running for (0\.)?3 s: is this an endless loop`, 0.3},
-			"a blocked thread": {"import threading; threading.Event().wait()", " never stops waiting", 0},
-			"an exception":     {"misspelt", ": NameError: name 'misspelt' is not defined", 0},
-		} {
-			t.Run(task.exercise+"/"+name, func(t *testing.T) {
-				_, ex := task.open(t)
-				solution := task.solution(t)
-				head := firstFunction.FindString(solution)
-				require.NotEmpty(t, head)
-				program := head + "    print('the answer is', 42)\n    " + c.line + "\n" + solution[len(head):]
+	require.Equal(t, "no mistake found\n", ostest.Python(t, script, pythonLibrary))
+}
 
-				report := task.rejection(t, program, c.maxRunning)
+func TestTheScriptsOfFunctionsRejectTheWrongSolutionsThatAreMeantForThem(t *testing.T) {
+	for _, task := range programTasks(t) {
+		lab, ex := task.open(t)
+		all, err := lab.WrongSolutions()
+		require.NoError(t, err)
 
-				place := fmt.Sprintf("%s, line %d", path.Base(ex.Edit.Files[0]), strings.Count(head, "\n")+2)
-				require.Regexp(t, "^"+place+c.want, report)
-				require.Equal(t, 1, strings.Count(report, place), report)
-				require.Contains(t, report, prints)
+		for _, wrong := range all[ex.ID] {
+			intended, err := wrong.Check(ex)
+			require.NoError(t, err)
+			command := ex.Checks()[intended].Command
+			if !check.IsScript(command) || lab.Project.Services[command.Node].Image != "ddsctl/functions" {
+				continue
+			}
+
+			t.Run(task.String()+"/"+wrong.About, func(t *testing.T) {
+				report := task.rejectionOf(t, task.edited(t, wrong.Edits), 0)
+
+				require.Contains(t, report, "\nthe case: ")
+				require.NotContains(t, report, "Error", "it must fail for its idea, not for a slip")
 			})
 		}
 	}
@@ -196,7 +157,7 @@ func TestAReportHasOnlyThePrintsOfTheFailingCase(t *testing.T) {
 	}.Apply(deadlineTask.solution(t))
 	require.NoError(t, err)
 
-	finding, prints := check.SplitReport(deadlineTask.rejection(t, program, 0))
+	finding, prints := check.SplitReport(deadlineTask.rejection(t, program))
 
 	require.Contains(t, finding, "the case: a request with X-Remaining-Seconds: 4.5, after 2 s in the queue")
 	require.Equal(t, "4.5", prints)
@@ -210,13 +171,53 @@ func TestTheProgramsOfLearnersGetAVerdictThatNamesTheirMistake(t *testing.T) {
 		"endless_service.py": {deadlineTask, "service.py, line 9 has been running for 3 s: is this an endless loop?"},
 		"endless_scaler.py":  {scalerTask, "scaler.py, line 20 has been running for 3 s: is this an endless loop?"},
 		"forced_write.py":    {counterTask, "after 100 conflicts, your write("},
+		"endless_function.py": {loginTask, "send_code.py, line 11 has been running for 1 s: is this an endless loop?\n" +
+			"the case: a login without failures\n" + check.PrintsHeading + "\nDEBUG {'id': "},
+		"codes_in_memory.py": {loginTask, "does not work\nthe case: the gateway's response was lost, " +
+			"and the retry ran in another process"},
 	} {
 		t.Run(file, func(t *testing.T) {
 			program, err := os.ReadFile(filepath.Join("../../../labs/testdata/programs", file))
 			require.NoError(t, err)
-			require.Contains(t, c.task.rejection(t, string(program), 0), c.why)
+			require.Contains(t, c.task.rejection(t, string(program)), c.why)
 		})
 	}
+}
+
+func TestAScalerCanMeasureItsCooldownWithDatetime(t *testing.T) {
+	program, err := os.ReadFile("../../../labs/testdata/programs/datetime_scaler.py")
+
+	require.NoError(t, err)
+	require.Empty(t, scalerTask.rejection(t, string(program)))
+}
+
+func TestTheUsualClocksShowTheTimeThatWasSkipped(t *testing.T) {
+	const script = `
+import calendar, datetime, harness, pickle
+earlier = datetime.datetime.now()
+harness.watch("none.py")
+import time
+from datetime import UTC, date, datetime
+assert isinstance(earlier, datetime) and pickle.loads(pickle.dumps(datetime.now())) > earlier
+clocks = {
+    "time": time.time, "monotonic": time.monotonic, "perf_counter": time.perf_counter,
+    "time_ns": lambda: time.time_ns() / 1e9, "gmtime": lambda: calendar.timegm(time.gmtime()),
+    "clock_gettime": lambda: time.clock_gettime(time.CLOCK_MONOTONIC),
+    "clock_gettime_ns": lambda: time.clock_gettime_ns(time.CLOCK_REALTIME) / 1e9,
+    "localtime": lambda: time.mktime(time.localtime()), "ctime": lambda: time.mktime(time.strptime(time.ctime())),
+    "strftime": lambda: int(time.strftime("%s")), "now": lambda: datetime.now().timestamp(),
+    "now(UTC)": lambda: datetime.now(UTC).timestamp(), "today": lambda: datetime.today().timestamp(),
+    "utcnow": lambda: datetime.utcnow().replace(tzinfo=UTC).timestamp(),
+    "date.today": lambda: date.today().toordinal() * 86400,
+}
+YEAR = 365 * 86400
+before = {name: read() for name, read in clocks.items()}
+time.sleep(YEAR)
+harness.succeed(str([name for name, read in clocks.items() if not 0.99 < (read() - before[name]) / YEAR < 1.01]))
+`
+	ostest.NeedsUnix(t, "clock_gettime")
+
+	require.Equal(t, "[]\n", ostest.Python(t, script, pythonLibrary))
 }
 
 func TestOurDatabaseExecutesAQueryThatItCanFinish(t *testing.T) {
@@ -282,6 +283,24 @@ harness.succeed(str([lasts_a_day(way) for way in [
 	require.Equal(t, "["+strings.Repeat("True, ", 11)+"True]\n", ostest.Python(t, script, pythonLibrary))
 }
 
+// Two lines of the model solution of loginTask.
+const (
+	derivedCode = `code = code_of(request["id"])`
+	sendsCode   = `status, _ = call("POST", os.environ["SMS"] + "/sms", message, {"Idempotency-Key": request["id"]})`
+)
+
+func drawnCode(expiry string) string {
+	return `import secrets
+    redis(os.environ["CODES"], "SET", request["id"], f"{secrets.randbelow(10**6):06d}", "NX", "EX", ` + expiry + `)
+    code = redis(os.environ["CODES"], "GET", request["id"])`
+}
+
+func lockedSending(expiry string) string {
+	return `if not redis(os.environ["CODES"], "SET", request["id"], 1, "NX", "EX", ` + expiry + `): raise OSError("busy")
+    try: ` + sendsCode + `
+    finally: redis(os.environ["CODES"], "DEL", request["id"])`
+}
+
 // `ddsctl lab test` tries the wrong solutions of the answers file.
 func TestTheChecksOfAProgramJudgeBehaviourAndNameTheMistake(t *testing.T) {
 	for name, c := range map[string]struct {
@@ -294,6 +313,39 @@ func TestTheChecksOfAProgramJudgeBehaviourAndNameTheMistake(t *testing.T) {
 		"an exception":               {budgetTask, "min(tokens", "mim(tokens", "retry.py, line 19: NameError"},
 		"a retry after a wait for the budget": {budgetTask, "not add_tokens(-1)",
 			"not (add_tokens(-1) or not threading.Event().wait(30))", "caused 2000 retries"},
+		"a retry under the lock": {budgetTask, "            call.send()\n",
+			"            with lock if attempt > 1 else threading.Lock():\n                call.send()\n",
+			"is a lock held during a retry?"},
+		"a pause under the lock": {budgetTask, "gets an error\n",
+			"gets an error\n            with lock: import time; time.sleep(0.05)\n", "is a lock held during a pause?"},
+		"a pause before each retry": {budgetTask, "gets an error\n",
+			"gets an error\n            import time; time.sleep(0.05)\n", ""},
+		"a budget for each thread": {budgetTask, "def handle(", `local = threading.local()
+def add_tokens(amount):
+    left = getattr(local, "tokens", 0) + amount
+    if left >= 0: local.tokens = min(left, MAX_TOKENS)
+    return left >= 0
+def handle(`, "whose third attempt would have succeeded"},
+
+		"a code that is drawn once and kept in Redis": {loginTask, derivedCode, drawnCode("120"), ""},
+		"a code that Redis forgets during an outage": {loginTask, derivedCode, drawnCode("5"),
+			"does not work\nthe case: a response was lost, and then the gateway was down"},
+		"a code from hash": {loginTask, derivedCode, `code = f"{hash(request['id']) % 10**6:06d}"`,
+			"in another process"},
+		"a message that counts as sent after a timeout": {loginTask, sendsCode,
+			"try: " + sendsCode + "\n    except OSError: return", "0 messages instead of one\nthe case: the first"},
+		"a function that gives up silently": {loginTask, "if status >= 400:",
+			`if status >= 400 and request["attempt"] < 5:`, "rejected eight attempts"},
+		"a function that retries by itself": {loginTask, sendsCode, `while True:
+        try: ` + sendsCode + `
+        except OSError: continue
+        if status < 400: break`, ""},
+		"a lock that outlasts its process": {loginTask, sendsCode, lockedSending("600"), "all 12 attempts have failed"},
+		"a lock that expires in time":      {loginTask, sendsCode, lockedSending("3"), ""},
+		"a mark before the message is sent": {loginTask, sendsCode,
+			`if not redis(os.environ["CODES"], "SET", request["id"], 1, "NX"): return` + "\n    " + sendsCode,
+			"0 messages instead of one"},
+
 		"equal jitter":            {backoffTask, "uniform(0,", "uniform(longest / 2,", ""},
 		"hardly any jitter":       {backoffTask, "uniform(0,", "uniform(longest - 0.1,", "too close together"},
 		"a backoff with an event": {backoffTask, "time.sleep(", "import threading; threading.Event().wait(", ""},
@@ -357,7 +409,7 @@ func TestTheChecksOfAProgramJudgeBehaviourAndNameTheMistake(t *testing.T) {
 			program, err := labs.Replacement{Old: c.old, New: c.new}.Apply(c.task.solution(t))
 			require.NoError(t, err)
 
-			if why := c.task.rejection(t, program, 0); c.why == "" {
+			if why := c.task.rejection(t, program); c.why == "" {
 				require.Empty(t, why)
 			} else {
 				require.Contains(t, why, c.why)

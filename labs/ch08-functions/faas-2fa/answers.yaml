@@ -70,7 +70,7 @@ once:
       fails: only the right code works
     - about: the host does not retry
       edits: [{file: functions.yaml, old: "attempts: 12", new: "attempts: 1"}]
-      fails: exactly one message
+      fails: twelve attempts
     - about: only the first attempt stores its code, even if the gateway rejects its message
       edits: [*key, {file: send_code.py, old: "    redis(os", new: "    if request[\"attempt\"] == 1:\n        redis(os"}]
       fails: only the right code works
@@ -85,6 +85,12 @@ once:
         - {file: send_code.py, old: import secrets, new: import zlib}
         - {file: send_code.py, old: "secrets.randbelow(1_000_000)", new: "zlib.crc32(request['id'].encode()) % 1_000_000"}
       fails: cannot compute the code
+    - about: the process remembers each event's code
+      edits:
+        - *key
+        - {file: send_code.py, old: "def handle", new: "codes = {}\n\n\ndef handle"}
+        - {file: send_code.py, old: 'f"{secrets.randbelow(1_000_000):06d}"', new: 'codes.setdefault(request["id"], f"{secrets.randbelow(1_000_000):06d}")'}
+      fails: only the right code works
     - about: the same code for all logins
       edits: [*key, {file: send_code.py, old: "secrets.randbelow(1_000_000)", new: "123456"}]
       fails: gets a new code
@@ -108,5 +114,6 @@ once:
 
     The ID is no secret: the response to a login contains it. If the code depended only on the ID, anyone could start a login for another user and
     compute their code without their phone. So mix in a secret that only the host knows, as in
-    `hmac.digest(os.environ["SECRET"].encode(), request["id"].encode(), "sha256")`. Or draw a random code once, and store it under the ID.
+    `hmac.digest(os.environ["SECRET"].encode(), request["id"].encode(), "sha256")`. Or draw a random code once, and store it in Redis under the ID.
+    A variable will not do, because a retry may run in another process.
     `ddsctl lab show faas-2fa send_code_careful.py` prints a whole solution.

@@ -76,6 +76,9 @@ experiments:
     window: 8s
     figure: median wait for a login
     value: p50{workload=logins}
+    must:
+      - {expect: "increase(stat:ledger_distinct{node=sms}) > 20", otherwise: logins get no SMS}
+      - {expect: "increase(stat:event_dead{node=functions}) < 1", otherwise: the host gives up on logins, trade_off: true}
     price:
       figure: duplicate messages
       value: increase(stat:ledger_duplicates{node=sms})
@@ -88,7 +91,7 @@ experiments:
         why: A login only waits until its event is on disk.
   - name: lost-responses
     label: lose 1 in 4 responses
-    about: ten logins per second; the gateway sends each SMS, but loses one response in four
+    about: the gateway sends each SMS, but loses one response in four; then it is down for two seconds
     view: phones
     needs:
       - *lossy
@@ -97,11 +100,32 @@ experiments:
     window: 8s
     figure: duplicate messages
     value: increase(stat:ledger_duplicates{node=sms})
-    price:
-      figure: logins that get an SMS
-      value: increase(stat:ledger_distinct{node=sms})
-      better: higher
-      worth: No login pays for it. The gateway only has to remember the keys.
+    price: # without retries, there are no duplicates either
+      figure: logins lost in an outage
+      steps:
+        - traffic: {workload: logins, rate: 0}
+      window: 1s
+      command:
+        node: functions
+        timeout: 40s
+        run:
+          - python3
+          - -c
+          - |
+            import secrets, time
+            from function import call
+            HOST, SMS = "http://127.0.0.1:8080", "http://sms:8080"
+            users = [f"user-{secrets.token_hex(2)}-{number}" for number in range(20)]
+            call("POST", SMS + "/behave?errors=1")
+            try:
+                for user in users:
+                    call("POST", HOST + "/events/login", {"user": user}, timeout=10)
+                time.sleep(2)
+            finally:
+                call("POST", SMS + "/behave?errors=0")
+            call("GET", HOST + "/settled?within=25s", timeout=30)
+            print(sum(not call("GET", f"{SMS}/sms?user={user}")[1] for user in users))
+      worth: A key loses no login, because the host can go on retrying.
     designs:
       - label: no idempotency key
       - label: make it idempotent
@@ -140,6 +164,35 @@ views:
       - {value: "stat:ledger_replayed{node=sms}", row: retries, part: not sent again}
       - {value: "stat:ledger_failed{node=sms}", row: requests rejected, part: rejected}
     tones: {first message: good, not sent again: good, responses: warn, waiting: warn, "*": bad}
+  - name: test
+    title: messages per 100 test logins
+    widget: levels
+    of: 150
+    note: Only the question about duplicate messages sends test logins.
+    command:
+      node: functions
+      run:
+        - python3
+        - -c
+        - &test |
+          import collections, sys, time
+          from function import call
+          HOST, LOGINS, RATE = "http://127.0.0.1:8080", 400, 25
+          if "send" in sys.argv:
+              begin = time.monotonic()
+              for number in range(LOGINS):
+                  time.sleep(max(0, begin + number / RATE - time.monotonic()))
+                  call("POST", HOST + "/events/login", {"user": "test"}, timeout=10)
+              if call("GET", HOST + "/settled?within=25s", timeout=30)[0] != 200:
+                  sys.exit("some logins are still waiting for the gateway")
+          messages = call("GET", "http://sms:8080/sms?user=test&limit=2000")[1]
+          counts = list(collections.Counter(message["data"].get("event") for message in messages).values())[-LOGINS:]
+          for kind, count in ("first", len(counts)), ("extra", sum(counts) - len(counts)):
+              print(f'test_messages{{kind="{kind}"}} {round(100 * count / LOGINS)}')
+    series:
+      - {value: "stat:test_messages{kind=first}", row: first messages, part: first message}
+      - {value: "stat:test_messages{kind=extra}", row: extra messages, part: duplicate}
+    tones: {first message: good, duplicate: bad}
   - name: phones
     title: messages by user
     widget: levels
@@ -179,10 +232,12 @@ lesson:
     question: One in four responses is lost, and retried. How many extra messages are sent?
     quantity: duplicate messages per 100 logins
     conclusion: Each lost response causes another message. A retry can lose its response too, so expect a third more messages, not a quarter.
-    view: gateway
+    event: 400 test users log in, and the gateway loses one response in four.
+    view: test
     moment:
-      when: ["stat:ledger_duplicates{node=sms} > 20", "stat:ledger_lost{node=sms} > 20"]
-      mark: lost at random
+      when: ["stat:test_messages{kind=first} == 100", "stat:test_messages{kind=extra} > 15"]
+      window: 1s
+      mark: extra messages
       text: The gateway loses responses, so the function runs again, and users get duplicate messages.
   - exercise: which-code
     question: A retry runs the function again, so a user gets two codes. Which ones work?
@@ -280,7 +335,7 @@ exercises:
       An SMS gateway sends every message, but one in four of its responses gets lost. The host retries the event until it gets a response. 100 people
       log in. How many extra messages are sent?
 
-      The check generates ten logins per second and counts the duplicates.
+      The check sends 400 test logins, and counts the duplicates per 100.
     predict:
       number:
         unit: messages
@@ -288,14 +343,12 @@ exercises:
         max: 1000
         measure:
           steps:
-            - traffic: {workload: logins, rate: 10}
+            - traffic: {workload: logins, rate: 0}
           settle: 1s
-          window: 20s
-          value: increase(stat:ledger_duplicates{node=sms})
-          scale: 0.5
+          command: {node: functions, run: [python3, -c, *test, send], timeout: 55s, match: 'extra"} (\d+)', number: {min: 0}}
         tolerance: {absolute: 7.5}
     hints:
-      - text: "`curl http://127.0.0.1:20811/counts.txt` shows the number since the start."
+      - text: "`curl http://127.0.0.1:20811/counts.txt` shows the totals since the start. Compare `duplicates` with `distinct`, the number of logins."
       - text: The first message is always sent. The second one is sent with probability 1/4, the third with 1/16, and so on.
         cost: 1
     personal:
@@ -305,10 +358,10 @@ exercises:
         An SMS gateway sends every message, but one in four of its responses gets lost. The host retries the event until it gets a response.
         {{people}} people log in. How many extra messages are sent?
 
-        The check generates ten logins per second, counts the duplicates, and scales them to {{people}} people.
+        The check sends 400 test logins, counts the duplicates, and scales them to {{people}} people.
       number:
         max: 1000000
-        measure: {scale: "{{people * 0.005}}"}
+        measure: {scale: "{{people * 0.01}}"}
         tolerance: {absolute: "{{people * 0.075}}"}
 
   - id: which-code
@@ -351,8 +404,8 @@ exercises:
     text: |
       Make a copy of the lab (`ddsctl lab init faas-2fa ./my-faas-2fa`) and start it (`ddsctl lab up ./my-faas-2fa`). Change `send_code.py` so that each
       login produces exactly one message, with a code that works. A user who logs in again must get a new code, and nobody may be able to
-      compute it, even if they know your program. Leave the other files as they are: the gateway still loses responses, it may reject a
-      request, and the host still retries.
+      compute it, even if they know your program. Leave the other files as they are: the gateway still loses responses, it may be down,
+      and the host still retries. A function's process can die at any time, and a retry may run in another one.
 
       The gateway supports the header `Idempotency-Key`. If it has seen a key before, it returns the response of the first request and sends
       nothing. The fourth argument of `call` is a dictionary of headers. Only the host knows the environment variable `SECRET`.
@@ -362,49 +415,13 @@ exercises:
       all: true
       checks:
         - text: each login gets a new code in exactly one message, and only the right code works
-          steps:
-            - traffic: {workload: logins, rate: 0} # so that the gateway's failures hit the logins of this check
-          command:
-            node: functions
-            timeout: 60s
-            run:
-              - python3
-              - -c
-              - |
-                import secrets, sys, time
-                from function import call
-                HOST, SMS, user, codes = "http://127.0.0.1:8080", "http://sms:8080", secrets.token_hex(5), []
-                def failures():
-                    counts = call("GET", SMS + "/counts")[1]
-                    return counts["failed"] + counts["lost"]
-                def finish():
-                    call("POST", SMS + "/behave?errors=0&lose=0")
-                    call("GET", HOST + "/settled?within=10s", timeout=15)
-                def works(code):
-                    return call("POST", HOST + "/verify", {"user": user, "code": code}, timeout=10)[0] == 200
-                try:
-                    finish()
-                    for login, trouble in ("whose first request was rejected", "errors=1"), ("without failures", ""), ("whose response was lost", "lose=1"):
-                        before, end = failures(), time.monotonic() + 5
-                        call("POST", f"{SMS}/behave?{trouble}")
-                        call("POST", HOST + "/events/login", {"user": user}, timeout=10)
-                        while trouble and failures() == before and time.monotonic() < end:
-                            time.sleep(0.01)
-                        finish()
-                        new = [m["data"].get("code") for m in call("GET", f"{SMS}/sms?user={user}")[1][len(codes):]]
-                        if len(new) != 1:
-                            sys.exit(f"a login {login} produced {len(new)} messages")
-                        if new[0] in codes:
-                            sys.exit("two logins got the same code")
-                        codes += new
-                        if works("000000"):
-                            sys.exit("the guessed code 000000 was accepted")
-                        if trouble and not works(new[0]):  # the second code is never typed
-                            sys.exit(f"the code of a login {login} does not work")
-                finally:
-                    call("POST", SMS + "/behave?errors=0&lose=0.25")
-                print("three logins, three codes")
+          command: {node: functions, run: [python3, /checks/faas-2fa/checks.py, logins], timeout: 60s}
         - text: a stranger cannot compute the code
+          steps: # the logins that an earlier program has begun must not count in the next checks
+            - traffic: {workload: logins, rate: 0}
+            - run: {node: functions, run: &settle [/ddsctl, node, fetch, --any-status, --timeout, 15s, "http://127.0.0.1:8080/settled?within=10s"], timeout: 20s}
+            - run: {node: phones, run: *settle, timeout: 20s}
+            - run: {node: sms, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/behave?errors=0&lose=0.25"]}
           command:
             node: functions
             timeout: 45s

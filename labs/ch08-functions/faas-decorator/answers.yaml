@@ -45,19 +45,19 @@ currency:
   wrong:
     - about: one default for all countries
       edits: [{file: defaults.py, old: '"standard"}', new: '"standard", "currency": "EUR"}'}]
-      fails: gets USD
+      fails: the right currency
     - about: USD for every order that has a country
       edits:
         - {file: defaults.py, old: "{**DEFAULTS, ", new: '{**DEFAULTS, "currency": "USD" if "country" in request["data"] else "EUR", '}
-      fails: another country
+      fails: the right currency
     - about: the rule overwrites the client's currency
       edits:
         - {file: defaults.py, old: '["data"]}', new: '["data"], "currency": "USD" if request["data"].get("country") == "US" else "EUR"}'}
-      fails: asks for EUR
+      fails: the right currency
     - about: a default only for the countries in a list
       edits:
         - {file: defaults.py, old: "{**DEFAULTS, ", new: '{**DEFAULTS, "currency": "EUR" if request["data"].get("country") in (None, "DE", "PT") else "USD", '}
-      fails: other combinations
+      fails: the right currency
   explanation: |
     The decorator knows what clients forget. The API knows what a complete order is. Neither needs to know the other's part. A rule that
     exists only for one client, or only for a transition period, fits into a dozen lines. You can deploy them in seconds and remove them

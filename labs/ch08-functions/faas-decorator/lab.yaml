@@ -366,6 +366,8 @@ exercises:
       files: [defaults.py]
       all: true
       checks:
+        - text: each order gets the right currency, and keeps what the client has chosen
+          command: {node: functions, run: [python3, /checks/faas-decorator/checks.py, orders], timeout: 30s}
         - text: an order without a currency is accepted
           steps: # orders of an earlier attempt must not count
             - run: {node: api, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
@@ -376,41 +378,6 @@ exercises:
           within: 2s
         - text: its currency is EUR
           command: {node: api, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/orders?item=check-none&limit=1"], match: '"currency":"EUR"'}
-        - text: an order from the country US gets USD
-          steps:
-            - run: {node: api, run: [/ddsctl, node, fetch, --any-status, --body, '{"item":"check-us","country":"US"}', --method, POST, "http://functions:8080/orders"]}
-          command: {node: api, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/orders?item=check-us&limit=1"], match: '"currency":"USD"'}
-        - text: an order from another country gets EUR
-          steps:
-            - run: {node: api, run: [/ddsctl, node, fetch, --any-status, --body, '{"item":"check-pt","country":"PT"}', --method, POST, "http://functions:8080/orders"]}
-          command: {node: api, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/orders?item=check-pt&limit=1"], match: '"currency":"EUR"'}
-        - text: a client in the US that asks for EUR gets EUR
-          steps:
-            - run: {node: api, run: [/ddsctl, node, fetch, --any-status, --body, '{"item":"check-euro","country":"US","currency":"EUR"}', --method, POST, "http://functions:8080/orders"]}
-          command: {node: api, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/orders?item=check-euro&limit=1"], match: '"currency":"EUR"'}
-        - text: the currency, quantity and shipping that a client sends are kept
-          steps:
-            - run: {node: api, run: [/ddsctl, node, fetch, --any-status, --body, '{"item":"check-yen","currency":"JPY","quantity":3,"shipping":"express"}', --method, POST, "http://functions:8080/orders"]}
-          command: {node: api, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/orders?item=check-yen&limit=1"], match: '"currency":"JPY".*"quantity":3,.*"shipping":"express"'}
-        - text: the rules hold for other combinations of country and currency
-          command:
-            node: functions
-            timeout: 30s
-            run:
-              - python3
-              - -c
-              - |
-                import time
-                from function import call
-                for country in None, "US", "DE", "GB", "CA", "JP":
-                    for currency in None, "USD", "EUR", "CHF":
-                        order = {"item": f"check-{time.time_ns()}", "country": country, "currency": currency, "quantity": 2, "shipping": "express"}
-                        order = {field: value for field, value in order.items() if value}
-                        call("POST", "http://127.0.0.1:8080/orders", order, timeout=10)
-                        stored = call("GET", "http://api:8080/orders?item=" + order["item"])[1]
-                        got = [r["data"].get(field) for r in stored for field in ("currency", "quantity", "shipping")]
-                        if got != [currency or ("USD" if country == "US" else "EUR"), 2, "express"]:
-                            raise SystemExit(f"for {order}, the API stored {got or 'nothing'}")
         - text: the other clients' orders still succeed
           expect: errors{workload=shoppers} < 2%
           window: 4s

@@ -64,10 +64,10 @@ once-each:
   wrong:
     - about: only subscriptions have a key
       edits: [*subscribe]
-      fails: two emails
+      fails: one email and one subscription
     - about: the user's name is the key
       edits: [*subscribe, {file: welcome.py, old: ", letter)", new: ', letter, {"Idempotency-Key": user.get("name", "reader")})'}]
-      fails: no user is left out
+      fails: one email and one subscription
   explanation: |
     The host had sent the request, but died before it received the response. It cannot know whether the request was handled, so it repeats
     it. The key tells the newsletter service that it has already seen this request.

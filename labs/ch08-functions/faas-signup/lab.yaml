@@ -297,46 +297,13 @@ exercises:
       all: true
       checks:
         - text: a user without a name gets an email, even if mail rejects the first request
+          command: {node: functions, run: [python3, /checks/faas-signup/checks.py, nameless], timeout: 30s}
+        - text: a user with a name is still greeted by it
+          command: {node: functions, run: [python3, /checks/faas-signup/checks.py, named], timeout: 30s}
+        - text: the dead-letter queue is empty, and no new event ends up in it
           steps: &quiet
             - traffic: {workload: sign-ups, rate: 0}
             - traffic: {workload: at-once, rate: 0}
-          command:
-            node: functions
-            timeout: 90s
-            run:
-              - python3
-              - -c
-              - &letter |
-                import random, string, sys, time
-                from function import call
-                MAIL, word = "http://mail:8080", lambda: "".join(random.choices(string.ascii_lowercase, k=8))
-                user = {"email": f"{word()}@{word()}.example"} | ({"name": word().title()} if "named" in sys.argv else {})
-                def soon(get, seconds):
-                    end = time.monotonic() + seconds
-                    while not (found := get()) and time.monotonic() < end:
-                        time.sleep(0.05)
-                    return found
-                def settled(within):
-                    return call("GET", f"http://127.0.0.1:8080/settled?within={within}", timeout=40)[0] == 200
-                settled("35s")  # otherwise the rejected request may be that of another user
-                call("POST", MAIL + "/behave?errors=1")
-                try:
-                    failed = call("GET", MAIL + "/counts")[1]["failed"]
-                    call("POST", "http://127.0.0.1:8080/events/sign-up", user, timeout=10)
-                    soon(lambda: call("GET", MAIL + "/counts")[1]["failed"] > failed or settled("1ms"), 20)
-                finally:
-                    call("POST", MAIL + "/behave?errors=0.1")
-                def inbox():
-                    return call("GET", f"{MAIL}/letters?email={user['email']}")[1]
-                soon(lambda: inbox() or settled("1ms"), 20)
-                letters = inbox() or sys.exit("no letter arrived")
-                text = letters[0]["data"].get("text") or sys.exit("the letter has no text")
-                print(text if user.get("name", "").lower() in text.lower() else sys.exit(f"the letter to {user['name']} says: {text}"))
-        - text: a user with a name is still greeted by it
-          steps: *quiet
-          command: {node: functions, run: [python3, -c, *letter, named], timeout: 90s}
-        - text: the dead-letter queue is empty, and no new event ends up in it
-          steps: *quiet
           command: {node: mail, run: [/ddsctl, node, fetch, --timeout, 40s, "http://functions:8080/settled?within=35s"], match: '"dead":0', timeout: 45s}
         - text: the earlier users without a name have their emails too
           steps: *quiet
@@ -377,6 +344,8 @@ exercises:
       files: [subscribe.py, welcome.py]
       all: true
       checks:
+        - text: each user gets one email and one subscription, whenever an attempt fails
+          command: {node: functions, run: [python3, /checks/faas-signup/checks.py, repeats], timeout: 45s}
         - text: the host is killed, and all work is finished in the end
           steps:
             # The services count since their start, so finish the earlier work and reset them.
