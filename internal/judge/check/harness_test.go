@@ -171,8 +171,8 @@ func TestTheProgramsOfLearnersGetAVerdictThatNamesTheirMistake(t *testing.T) {
 		"endless_service.py": {deadlineTask, "service.py, line 9 has been running for 3 s: is this an endless loop?"},
 		"endless_scaler.py":  {scalerTask, "scaler.py, line 20 has been running for 3 s: is this an endless loop?"},
 		"forced_write.py":    {counterTask, "after 100 conflicts, your write("},
-		"endless_function.py": {loginTask, "send_code.py, line 11 has been running for 1 s: is this an endless loop?\n" +
-			"the case: a login without failures\n" + check.PrintsHeading + "\nDEBUG {'id': "},
+		"endless_function.py": {loginTask, "send_code.py, line 11 has been running for 1 s: is this an endless loop?" +
+			"\nthe case: a login without failures\n" + check.PrintsHeading + "\nDEBUG {'id': "},
 		"codes_in_memory.py": {loginTask, "does not work\nthe case: the gateway's response was lost, " +
 			"and the retry ran in another process"},
 	} {
@@ -296,7 +296,7 @@ func drawnCode(expiry string) string {
 }
 
 func lockedSending(expiry string) string {
-	return `if not redis(os.environ["CODES"], "SET", request["id"], 1, "NX", "EX", ` + expiry + `): raise OSError("busy")
+	return `if not redis(os.environ["CODES"], "SET", request["id"], 1, "NX", "EX", ` + expiry + `): raise OSError
     try: ` + sendsCode + `
     finally: redis(os.environ["CODES"], "DEL", request["id"])`
 }
