@@ -64,6 +64,8 @@ experiments:
     window: 5s
     figure: failed visitor requests
     value: failed{workload=visitors}
+    must: # no payment is made within the buyers' timeout, so they have to get an error
+      - {expect: "status{workload=buyers,code=200} < 50%", otherwise: failed payments are confirmed}
     price:
       figure: refusals after recovery
       value: failed{workload=buyers}

@@ -66,6 +66,8 @@ experiments:
       node: vault
       run: [sh, -c, "/ddsctl node fetch http://127.0.0.1:8080/owners.txt | awk '/^contender/ && $(NF-1) > 0 { n++ } END { print n + 0 }'"]
     noise: 0.5
+    must:
+      - {expect: "max(stat:vault_uses_total_per_second{node=vault}) > 0", otherwise: the new owner cannot write either}
     price:
       figure: useful writes
       value: stat:vault_uses_total_per_second{node=vault}

@@ -51,10 +51,12 @@ experiments:
       # The run starts after this order, so all of its steps belong to the current design.
       - &count {run: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 115s, --method, POST, "http://127.0.0.1:8080/runs?within=110s"], match: '"state":"done"', timeout: 2m}}
     settle: 10ms
-    window: 1s
+    window: 3s # until the statistics are those of this run
     figure: time to the result
     command: &duration {node: coordinator, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^reduce_seconds (\S+)$'}
     unit: s
+    must: # the size of the right counts, which alone.sh computes
+      - {expect: "last(stat:reduce_result_bytes{node=coordinator}) == 131201", otherwise: the counts are wrong}
     price:
       figure: machines
       value: nodes_ready{service=worker}

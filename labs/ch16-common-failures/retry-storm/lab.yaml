@@ -54,6 +54,8 @@ experiments:
     window: 8s
     figure: later requests that fail
     value: failed{workload=users}
+    must: &honest
+      - {expect: "max(stat:incomplete_per_second) == 0", otherwise: failures are reported as successes}
     price:
       figure: failures on a flaky day
       value: failed{workload=users}
@@ -65,6 +67,7 @@ experiments:
         - *resume
       settle: 1s
       window: 6s
+      must: *honest
       worth: A budget also limits the retries that would help. Pay that wherever retries can overload a service.
     designs:
       - label: three attempts each
