@@ -45,12 +45,12 @@ burst:
     - about: no limit for the job
       edits: [{file: limiter.vcl, old: "if (vsthrottle", new: 'if (req.http.X-Api-Key != "batch" && vsthrottle'}]
       fails: the job is limited too
-    - about: the end of a burst gets an empty 200
+    - about: the end of a burst gets a made-up 200
       edits:
         - {file: limiter.vcl, old: "X-Who, 20, 1s", new: "X-Who, 40, 2s"}
         - file: limiter.vcl
           old: return (pass);
-          new: 'if (req.http.X-Api-Key == "batch" && vsthrottle.is_denied("job", 20, 1s)) { return (synth(200)); } return (pass);'
+          new: 'if (req.http.X-Api-Key == "batch" && vsthrottle.is_denied("job", 20, 1s)) { return (synth(200, "factors")); } return (pass);'
       fails: gets real entries
   explanation: |
     A limit has two parts, a rate and a burst. In Varnish you set them as a number and a period. The number is the size of the bucket, and number / period is

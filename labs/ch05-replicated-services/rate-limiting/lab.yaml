@@ -29,6 +29,7 @@ links:
   - {from: limiter, to: replica-2, port: 8080, label: accepted requests}
 
 workloads:
+  # A response only counts as a success if it is an entry of the dictionary, which has the prime factors.
   # A reader who sends a request from time to time.
   - &polite
     name: polite
@@ -36,7 +37,7 @@ workloads:
     arrival: {process: poisson, rate: 5}
     connections: 16
     timeout: 2s
-    mix: [{operation: request, path: "/{number}", headers: {X-Api-Key: polite}}]
+    mix: [{operation: request, path: "/{number}", headers: {X-Api-Key: polite}, expect_body: factors}]
   # A program that never pauses. It sends more requests than both replicas can handle.
   - &greedy
     name: greedy
@@ -44,7 +45,7 @@ workloads:
     arrival: {process: constant, rate: 100}
     connections: 64
     timeout: 2s
-    mix: [{operation: request, path: "/{number}", headers: {X-Api-Key: greedy}}]
+    mix: [{operation: request, path: "/{number}", headers: {X-Api-Key: greedy}, expect_body: factors}]
   # A job that wakes up every four seconds and then sends forty requests at once: ten per second on average.
   - &batch
     name: batch
@@ -52,7 +53,7 @@ workloads:
     arrival: {process: step, steps: [{rate: 80, for: 500ms}, {rate: 0, for: 3500ms}], repeat: true}
     connections: 16
     timeout: 2s
-    mix: [{operation: request, path: "/{number}", headers: {X-Api-Key: batch}}]
+    mix: [{operation: request, path: "/{number}", headers: {X-Api-Key: batch}, expect_body: factors}]
 
 urls:
   - {service: limiter, port: 8080, scheme: http, path: /42, label: the dictionary behind its limiter}
@@ -66,6 +67,7 @@ experiments:
     window: 8s # two bursts of the job
     figure: polite requests over 250ms
     value: slower{workload=polite,than=250ms}
+    may: {reject: [greedy]}
     price:
       figure: failures of a harmless job
       value: errors{workload=batch}

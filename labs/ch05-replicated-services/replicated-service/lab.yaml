@@ -36,7 +36,7 @@ workloads:
     connections: 300
     timeout: 3s
     keys: {count: 100000}
-    mix: [{operation: request, path: "/{number}"}]
+    mix: [{operation: request, path: "/{number}", expect_body: factors}] # an error page with status 200 fails, too
     answered_by: X-Served-By
 
 urls:
@@ -57,6 +57,7 @@ experiments:
     price:
       figure: probes, even when idle
       value: rate{from=balancer}
+      regular: true
       steps:
         - traffic: {workload: readers, rate: 0}
       settle: 1s
