@@ -70,15 +70,17 @@ experiments:
     value: slower{workload=visitors,than=100ms}
     price:
       figure: age of the oldest page
-      command: # it visits the page for three seconds
+      command: # it reads the visitors' copy for three seconds; if that is not replaced, it will get older
         node: cache
         run:
           - bash
           - -c
           - |
-            visit() { exec 3<>/dev/tcp/127.0.0.1/8080; printf 'GET /front HTTP/1.0\r\n\r\n' >&3; cat <&3; }
+            visit() { exec 3<>/dev/tcp/127.0.0.1/8080; printf 'GET /front HTTP/1.0\r\nHost: cache:8080\r\n\r\n' >&3; cat <&3; }
             end=$((${EPOCHREALTIME/./} + 3000000))
-            while ((${EPOCHREALTIME/./} < end)); do visit; sleep 0.1; done | awk '/^Age:/ && $2 + 0 > age { age = $2 + 0 } END { print age + 0 }'
+            while ((${EPOCHREALTIME/./} < end)); do visit; sleep 0.1; done | awk '
+              /^Age:/ { age = $2 + 0; if (age < oldest) replaced = 1; if (age > oldest) oldest = age }
+              END { print (oldest > 0 && !replaced ? "at least " : "") oldest + 0 }'
       unit: s
       noise: 0.5 # Varnish reports whole seconds
       worth: Worth it for any page that may be a few seconds old. An account balance may not.
