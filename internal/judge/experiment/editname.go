@@ -14,7 +14,7 @@ const (
 	maxNamed = 4
 	// maxName is the width of a name, without a count at its end.
 	maxName = 30
-	// minKey is the width to which a setting's key may be cut to leave room for its values.
+	// minKey is the width to which a setting's key may be cut. If its values leave less, they stand alone.
 	minKey = 9
 )
 
@@ -68,8 +68,10 @@ func (r replacement) name() string {
 		return firstWords("- "+from, maxName)
 	}
 
-	if key != "" {
-		key = cell.Middle(key, max(maxName-cell.Width(" "+from+arrow+to), minKey)) + " "
+	if room := maxName - cell.Width(" "+from+arrow+to); key != "" && room >= min(cell.Width(key), minKey) {
+		key = cell.Middle(key, room) + " "
+	} else {
+		key = ""
 	}
 	room := maxName - cell.Width(key+arrow)
 	from = firstWords(from, max(room/2, room-cell.Width(to)))

@@ -40,6 +40,7 @@ func TestAnEditIsNamedAfterWhatItChanges(t *testing.T) {
 		{"limiter 20 → 40, 1s → 2s", "-is_denied(req.http.X-Who, 20, 1s)", "+is_denied(req.http.X-Who, 40, 2s)"},
 		{"server_failure_limit 2 → 1", "-server_failure_limit: 2", "+server_failure_limit: 1"},
 		{"serve…try_timeout 5000 → 30000", "-server_retry_timeout: 5000", "+server_retry_timeout: 30000"},
+		{"allkeys-lru → noeviction", "-redis --maxmemory-policy allkeys-lru", "+redis --maxmemory-policy noeviction"},
 		{"retries 0 → 3 +1", "-retries 0", "+retry-on all-retryable-errors", "+retries 3"},
 		{"+ retries 3", "+retries 3"},
 		{"+ first_byte_timeout 90ms", `-a { .port = "80"; }`, `+a { .port = "80"; .first_byte_timeout = 90ms; }`},
