@@ -21,6 +21,7 @@ type change struct {
 
 	commit revision.Revision
 	tree   revision.WorkingTree
+	after  *labs.Lab // the project in the working tree
 }
 
 // workingTree is the label of the design with the change.
@@ -51,7 +52,7 @@ func runChange(ctx context.Context, ws *workspace.Workspace, o Options, after *l
 	}
 
 	for _, plan := range plans {
-		r, err := change{o, plan, commit, tree}.run(ctx, ws, after)
+		r, err := change{o, plan, commit, tree, after}.run(ctx, ws)
 		if err != nil {
 			return results, err
 		}
@@ -61,13 +62,13 @@ func runChange(ctx context.Context, ws *workspace.Workspace, o Options, after *l
 }
 
 // run gives each side a sandbox of its own.
-func (c change) run(ctx context.Context, ws *workspace.Workspace, after *labs.Lab) (r result, err error) {
+func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err error) {
 	err = ws.InSandbox(ctx, func(first *workspace.Workspace) error {
-		before, err := checkOut(ctx, first, c.Options, c.commit, after)
+		before, err := checkOut(ctx, first, c.Options, c.commit, c.after)
 		if err != nil {
 			return err
 		}
-		if same, err := before.runsLike(ctx, after); err != nil || same {
+		if same, err := before.runsLike(ctx, c.after); err != nil || same {
 			r = c.undecided(c.sameProblem())
 			return err
 		}

@@ -31,6 +31,7 @@ func (s *sideCopy) name() string { return s.label }
 // start starts the copy with empty volumes, also if it is running.
 func (s *sideCopy) start(ctx context.Context) (err error) {
 	request := s.request(s.ref)
+	request.WorkloadInputs = s.after
 	request.Adjust = func(lab *labs.Lab) {
 		lab.Format = cmp.Or(lab.Format, &format.Lab{})
 		lab.Format.Workloads = s.Workloads

@@ -49,6 +49,8 @@ type Request struct {
 	Replicas func(*labs.Lab, engine.State) map[string]int
 	// Adjust, if set, changes the lab after its files were read. The change is not stored with the running lab.
 	Adjust func(*labs.Lab)
+	// WorkloadInputs, if set, is another lab whose variables and CSV files the workloads read.
+	WorkloadInputs *labs.Lab
 	// Helpers are the kinds of the services that Adjust adds as helpers, by their names.
 	Helpers map[string]string
 	// OnImage, if set, also gets the progress of the images, one call at a time.
@@ -270,7 +272,7 @@ func (r Request) helpers(lab *labs.Lab) (*helper.Options, []workload.Spec, error
 	if r.Source.NoTraffic {
 		return options, nil, nil
 	}
-	workloads, err := lab.Bind(lab.Workloads())
+	workloads, err := cmp.Or(r.WorkloadInputs, lab).Bind(lab.Workloads())
 	if err != nil {
 		return nil, nil, err
 	}
