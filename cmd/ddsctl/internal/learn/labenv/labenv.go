@@ -100,6 +100,7 @@ func (env Env) Bench(project string) trials.Bench {
 // Working shows a line of progress until done is called.
 func (env Env) Working(text string) (done func()) { return env.WorkingOn("lab", text) }
 
+// WorkingOn is like Working, with another label in front of the text.
 func (env Env) WorkingOn(label, text string) (done func()) {
 	show := env.Progress()
 	show.Update(label, label, output.Working, text)

@@ -16,6 +16,7 @@ import (
 )
 
 const (
+	// DefaultClaimWindow is the period over which a claim is measured, unless it names another one.
 	DefaultClaimWindow = 3 * time.Second
 	// claimPatience is how long after their first window the claims may take to come true.
 	claimPatience = 20 * time.Second

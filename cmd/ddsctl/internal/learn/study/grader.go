@@ -23,6 +23,7 @@ type Grader struct {
 	copy         *taskCopy         // of the latest task with files, or nil
 }
 
+// NewGrader returns a Grader for the running lab with the given name.
 func NewGrader(env labenv.Env, project string) *Grader {
 	return &Grader{env: env, project: project, measured: map[string]string{}, open: map[string]bool{}}
 }

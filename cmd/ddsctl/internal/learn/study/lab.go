@@ -64,6 +64,7 @@ func openExercises(ctx context.Context, env labenv.Env, name string) (*Lab, erro
 	return l, err
 }
 
+// OpenLab returns the lab with that name, which need not be running.
 func OpenLab(ctx context.Context, env labenv.Env, name string) (*Lab, error) {
 	found := &Lab{}
 	all, runErr := env.Labs(ctx)

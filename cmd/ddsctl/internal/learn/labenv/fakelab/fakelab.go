@@ -71,8 +71,10 @@ func New(t *testing.T, exercises ...format.Exercise) *Lab {
 	return &Lab{Files: files, Prints: func() string { return "" }}
 }
 
+// Env returns an environment that runs this lab, and prints to Shown.
 func (f *Lab) Env() labenv.Env { return labenv.Env{console.New(nil, &f.Shown, &f.Shown), f} }
 
+// ProgressIn returns the learner's stored progress in an exercise.
 func (f *Lab) ProgressIn(t *testing.T, ex format.Exercise) progress.Exercise {
 	t.Helper()
 	done, err := score.For(f.Files.Slug, "").Load()
@@ -80,6 +82,7 @@ func (f *Lab) ProgressIn(t *testing.T, ex format.Exercise) progress.Exercise {
 	return done.Of(ex.ID)
 }
 
+// Node returns the lab's one container, in the state that the calls so far have left.
 func (f *Lab) Node() engine.Container {
 	labels := map[string]string{engine.LabelOptions: fmt.Sprintf(`{"variant":%q}`, f.Variant)}
 	node := engine.Container{ID: "1", Service: cmp.Or(f.Service, "web"), ConfigHash: f.Variant, Labels: labels}
@@ -95,19 +98,23 @@ func (f *Lab) Node() engine.Container {
 	return node
 }
 
+// Labs returns this lab alone.
 func (f *Lab) Labs(context.Context) ([]workspace.Lab, error) {
 	state := engine.State{Containers: []engine.Container{f.Node()}}
 	return []workspace.Lab{{Name: f.Files.Slug, Slug: f.Files.Slug, Source: f.Files.Source, State: state}}, nil
 }
 
+// Definition returns Files.
 func (f *Lab) Definition(context.Context, workspace.Lab) (*labs.Lab, bool) { return f.Files, true }
 
+// Update switches to the requested variant.
 func (f *Lab) Update(_ context.Context, _ *console.Console, r workspace.Request) error {
 	f.Variant = r.Source.Variant
 	f.Calls = append(f.Calls, strings.TrimSpace("up "+f.Variant))
 	return nil
 }
 
+// Apply loads the learner's files, takes as long as Startup, and returns StartErr.
 func (f *Lab) Apply(ctx context.Context, r workspace.Request) error {
 	files, err := labs.Open(ctx, r.Ref, labs.Options{})
 	if err == nil {
@@ -118,39 +125,50 @@ func (f *Lab) Apply(ctx context.Context, r workspace.Request) error {
 	return cmp.Or(err, f.StartErr)
 }
 
+// OutdatedServices returns Stale.
 func (f *Lab) OutdatedServices(context.Context, workspace.Lab) []string { return f.Stale }
 
+// HealLab removes the active faults.
 func (f *Lab) HealLab(ctx context.Context, _ workspace.Lab) error { return f.HealAll(ctx) }
 
+// Connect counts the connection, and returns the lab itself.
 func (f *Lab) Connect(context.Context, workspace.Lab) (labenv.LiveLab, error) {
 	f.Connections.Add(1)
 	return f, nil
 }
 
+// Logs writes the current part of Log.
 func (f *Lab) Logs(_ context.Context, _ string, _ engine.LogSpec, stdout, _ io.Writer) error {
 	_, err := io.WriteString(stdout, f.Log[min(slices.Index(f.Calls, "apply")+1, 1)])
 	return err
 }
 
+// Close does nothing.
 func (f *Lab) Close() error { return nil }
 
+// RestoreTraffic does nothing.
 func (f *Lab) RestoreTraffic(context.Context) error { return nil }
 
+// Faults returns ActiveFaults.
 func (f *Lab) Faults(context.Context) ([]telemetry.Fault, error) { return f.ActiveFaults, nil }
 
+// Heal does nothing.
 func (f *Lab) Heal(context.Context, ...string) error { return nil }
 
+// HealAll removes the active faults.
 func (f *Lab) HealAll(context.Context) error {
 	f.ActiveFaults = nil
 	return nil
 }
 
+// Run records the command, writes what Prints returns, and ends with Exit.
 func (f *Lab) Run(_ context.Context, _ string, command []string, _ string, out io.Writer) (int, error) {
 	f.Calls = append(f.Calls, strings.Join(command, " "))
 	_, err := io.WriteString(out, f.Prints())
 	return f.Exit, err
 }
 
+// Snapshots yields one Snapshot of an idle machine each second.
 func (f *Lab) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
 	return func(yield func(telemetry.Snapshot, error) bool) {
 		for stoppable.Sleep(ctx, time.Second) == nil {
@@ -175,6 +193,7 @@ func PingTask() format.Exercise {
 	return format.Exercise{ID: "ping", Title: "Ping", Points: 2, Do: &format.Do{Checks: []format.Check{ping}}}
 }
 
+// Inject records the kind of the fault.
 func (f *Lab) Inject(_ context.Context, spec fault.Spec) ([]telemetry.Fault, error) {
 	f.Calls = append(f.Calls, spec.Kind)
 	return nil, nil
