@@ -68,7 +68,7 @@ func (c *Console) page(ctx context.Context, held *heldOutput) bool {
 	cmd.WaitDelay = time.Second
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = bytes.NewReader(held.Bytes()), held.terminal, c.Stderr
 	cmd.Env = append(os.Environ(), "LESS=-R "+cmp.Or(os.Getenv("LESS"), lessOptions)) // -R shows colours
-	if !c.ASCII() && os.Getenv("LESSCHARSET") == "" { // the locale may not be installed
+	if !c.ASCII() && os.Getenv("LESSCHARSET") == "" {                                 // the locale may not be installed
 		cmd.Env = append(cmd.Env, "LESSCHARSET=utf-8")
 	}
 
