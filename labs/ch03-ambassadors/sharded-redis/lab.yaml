@@ -68,7 +68,8 @@ experiments:
     view: keys
     needs: # the servers have all products, and nothing else
       - run: {node: redis-1, run: [sh, -c, "for n in 1 2 3; do redis-cli -h redis-$n flushall; done"]}
-      - run: {node: redis-1, run: [sh, -c, "seq -f 'SETRANGE product:%g 199 x' 0 4999 | redis-cli -h twemproxy -p 22121 >/dev/null"], timeout: 30s}
+      - &store-products
+        run: {node: redis-1, run: [sh, -c, "seq -f 'SETRANGE product:%g 199 x' 0 4999 | redis-cli -h twemproxy -p 22121 >/dev/null"], timeout: 30s}
     steps:
       - run: {node: redis-1, run: [sh, -c, "seq -f 'SETRANGE photo:%g 49999 x' 2400 | redis-cli -h twemproxy -p 22121 >/dev/null"], timeout: 30s}
     settle: 10ms # so the count begins when all photos are stored
@@ -86,6 +87,41 @@ experiments:
         should: help
         costs: more
         why: Each shard gets a third of the photos, so none has to evict the products.
+  # The failure that the lesson asks about. dead-shard kills another shard, so that the quick start does not give the answer away.
+  - name: lose-redis-2
+    label: kill redis-2
+    about: all products are in place, and then redis-2 dies
+    view: shards
+    needs: # a shard that was killed has come back empty, and an ejection has left copies of its keys on the others
+      - run:
+          node: twemproxy
+          run:
+            - bash
+            - -c
+            - |
+              ask() { { echo "$2" >&0; head -n 1; } <>/dev/tcp/$1; }
+              keys=$(echo {10..99}:probe)
+              ask 127.0.0.1/22121 "$(printf '*181\r\n$4\r\nmset\r\n'; printf '$8\r\n%s\r\n$1\r\nx\r\n' $keys)" >/dev/null
+              for shard in $(sed -n 's/^ *- *\(redis-[0-9]\):6379.*/\1/p' /etc/twemproxy/twemproxy.yml); do
+                [[ $(ask $shard/6379 "del $keys") == :[1-9]* ]] || { echo "$shard is still ejected"; status=1; }
+              done
+              exit $status
+        within: 40s
+      - run: {node: redis-1, run: [sh, -c, "for n in 1 2 3; do redis-cli -h redis-$n del $(seq -f product:%g 0 4999); done"]}
+      - *store-products
+    steps:
+      - inject: [kill, redis-2]
+    settle: 1s
+    window: 6s
+    figure: failed requests
+    value: failed{workload=shop}
+    price:
+      figure: empty reads
+      value: misses{workload=shop}
+      worth: Fine for a cache. In a store, the missing keys are lost data.
+    designs:
+      - label: a fixed ring
+      - {label: eject dead shards, variant: eject, should: help, costs: more}
 
 try:
   - label: write a key
@@ -188,8 +224,8 @@ lesson:
       text: redis-3 is off the ring, so its requests go to shards that never stored its keys.
   - exercise: eject
     fixes: failing-requests
-    experiment: dead-shard
-    conclusion: The two remaining shards serve the dead one's requests. Each shard that came back empty earlier adds empty reads.
+    experiment: lose-redis-2
+    conclusion: The other two shards take over the requests of redis-2, but they do not have its keys.
     view: shards
     moment:
       before: ["failures < 10", "succeeded > 100"]

@@ -137,7 +137,7 @@ lesson:
       text: One replica is dead, but the balancer tries the others, so the users are still served.
   - exercise: while-it-starts
     question: One of three replicas restarts, without health checks. How many lookups fail?
-    quantity: failed lookups
+    quantity: failed lookups while the replica loads
     baseline: before the restart
     code: Load balancing in HAProxy
     view: replicas
@@ -160,7 +160,7 @@ lesson:
       text: The same replica is loading again, but the balancer sends it no lookups, so nobody gets an error.
   - exercise: one-less
     question: Two replicas are left for 240 lookups/s, and each handles 100. How many fail?
-    quantity: failed lookups
+    quantity: failed lookups with two replicas
     view: load
     moment:
       before: ["failures < 10"]
@@ -380,7 +380,7 @@ exercises:
     needs: [probe, one-less]
     text: |
       The service should handle 240 lookups per second even if any one of its replicas dies. Give it as many replicas as that takes, but no more. The
-      check makes the users send 240 lookups per second, and kills a replica.
+      check makes the users send 240 lookups per second, and kills a replica. `ddsctl lab scale dictionary=COUNT` sets the number of replicas.
     do:
       all: true
       checks:
@@ -401,6 +401,6 @@ exercises:
           window: 4s
           weight: 2
     hints:
-      - text: "`ddsctl lab scale SERVICE=COUNT` changes the number of replicas of a service."
+      - text: How many lookups per second can one replica handle? The replicas that are left after a failure must carry the whole load.
       - text: 240 / 100, rounded up, plus one.
         cost: 1

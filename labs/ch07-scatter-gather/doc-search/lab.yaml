@@ -132,7 +132,7 @@ lesson:
       - {text: the root sent five requests to leaves, prints: '(?m)^asked +5$'}
   - exercise: four-words
     question: Four leaves look up one word each, in parallel. How long does a query take?
-    quantity: median query latency
+    quantity: median query latency with healthy leaves
     baseline: on a single leaf
     given: 80
     view: query

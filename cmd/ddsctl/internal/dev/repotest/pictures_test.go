@@ -2,6 +2,7 @@ package repotest
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
 )
 
 // `make examples PAGE=learning` saves the screen from which docs/card.png is drawn.
@@ -18,7 +20,9 @@ func TestThePictureOfTheCardComparesTheLearnersFixWithTheControl(t *testing.T) {
 	require.Contains(t, read(t, "docs/learning.md"), "](card.png)")
 	lab, err := labs.Open(t.Context(), "sharded-redis", labs.Options{})
 	require.NoError(t, err)
-	experiment := lab.Format.Experiments[0]
+	fix := lab.Format.Lesson[len(lab.Format.Lesson)-1]
+	isOfFix := func(e format.Experiment) bool { return e.Name == fix.Experiment }
+	experiment := lab.Format.Experiments[slices.IndexFunc(lab.Format.Experiments, isOfFix)]
 
 	screen := ansi.Strip(read(t, "testdata/screens/card.ansi"))
 	assert.Contains(t, screen, experiment.Label)

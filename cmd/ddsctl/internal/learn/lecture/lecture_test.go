@@ -286,7 +286,7 @@ func TestEachPhaseOfARunHasASentence(t *testing.T) {
 		},
 		"replicated-service/while-it-starts": {
 			settingUp, "Now dictionary-2 restarts.",
-			"Now dictionary-2 is starting up, and requests fail. Measuring: failed lookups.",
+			"Now dictionary-2 is starting up, and requests fail. Measuring: failed lookups while the replica loads.",
 		},
 	} {
 		r := newRoom(t, question)
