@@ -32,12 +32,16 @@ func Changes(line string) bool { return AboutFaults(line) || changing.MatchStrin
 func Confirms(line string) bool { return consistsOf(line, confirming) }
 
 // Trim returns the lines of a step without those at both ends that only set the lab up, or tidy it. A single such line
-// stays, because it may be what the step is about. So do all of them if there is nothing else.
+// stays, because it may be what the step is about. So do all of them if there is nothing else. If the rest
+// begins by only looking at the lab, a silent line right before it stays, too: that is the cause of what it shows.
 func Trim(lines []string) []string {
 	matters := func(line string) bool { return !consistsOf(line, tidying) }
 	first, end := slices.IndexFunc(lines, matters), len(lines)
 	if first < 0 {
 		return lines
+	}
+	if first > 0 && Discards(lines[first-1]) && !Changes(lines[first]) {
+		first--
 	}
 	for !matters(lines[end-1]) {
 		end--

@@ -42,3 +42,9 @@ func TestWhatALineDoes(t *testing.T) {
 		assert.Equal(t, want, effects{Injects(line), AboutFaults(line), Changes(line), Discards(line)}, line)
 	}
 }
+
+func TestTheSilentCommandThatAStepIsAboutIsShown(t *testing.T) {
+	story := []string{"curl 'gateway/behave?errors=1' > /dev/null", "sleep 3; curl host/functions.txt"}
+	lines := append([]string{"ddsctl traffic set shop --resume"}, story...)
+	assert.Equal(t, story, Trim(append(lines, "curl 'gateway/behave?errors=0' > /dev/null")))
+}
