@@ -38,6 +38,9 @@ type reviser interface {
 	Solution(ctx context.Context, ex format.Exercise) string
 }
 
+// isRestore reports whether a line asks to restore a file.
+func isRestore(line string) bool { return line == "u" || strings.HasPrefix(line, "u ") }
+
 func (p Player) restoreFile(ctx context.Context, ex format.Exercise, name string) {
 	if tasks, ok := p.Tasks.(reviser); ok {
 		tasks.RestoreFile(ctx, ex, name)

@@ -109,3 +109,38 @@ func TestATaskInALessonDoesNotAskForWhatTheLessonDoes(t *testing.T) {
 		}
 	})
 }
+
+func TestATaskCanBeImprovedAfterItHasPassed(t *testing.T) {
+	ex := format.Exercise{ID: "t", Edit: &format.Edit{Files: []string{"a.conf"}, Checks: []format.Check{{}}}}
+	w := &workshop{classroom{finished: map[string]bool{}, solved: true}, make(chan struct{}, 1)}
+	w.input = []string{"SAVE", "SAVE", "r", "h", ""}
+
+	require.NoError(t, Player{Screen: w, Lab: w, Tasks: w, Bookmark: w}.Play(t.Context(), []Step{asking(ex)}))
+	require.Equal(t, []string{"prepare t", "attempt t", "attempt t", "attempt t", "hint t"}, w.did)
+}
+
+func TestASingleLetterIsNeverRunAsAProgram(t *testing.T) {
+	task := asking(format.Exercise{ID: "t", Edit: &format.Edit{Files: []string{"a"}, Checks: []format.Check{{}}}})
+	show := Step{ID: "show", Commands: []string{"look"}, Declared: &format.LessonStep{Show: "It"}}
+	for name, c := range map[string]struct {
+		step   Step
+		before string
+	}{
+		"a text":           {Step{ID: "text"}, ""},
+		"a command":        {Step{ID: "command", Commands: []string{"look"}}, ""},
+		"before a step":    {show, ""},
+		"after a step":     {show, ","},
+		"a task":           {task, ""},
+		"after a task":     {task, "s,"},
+		"after a question": {asking(exercises()[2]), "two,"},
+	} {
+		for _, letter := range "acdefghijkmnoprtuvwxyzEé" {
+			did, _ := inWorkshop(t, c.before+string(letter)+",q", c.step)
+			require.NotContains(t, strings.Split(did, ","), "run "+string(letter), name)
+		}
+	}
+
+	did, shown := inWorkshop(t, "e,x,$ w,q", task)
+	require.Regexp(t, "(?s)open its files in any editor.*`x` is not a key here", shown)
+	require.Equal(t, "prepare t,run w", did, "$ makes it a command")
+}

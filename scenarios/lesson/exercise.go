@@ -74,7 +74,7 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 			err = p.Tasks.(Copier).Apply(ctx, ex)
 		case key != "":
 			line, answered = key, true
-		case ex.Predict == nil && line == "":
+		case ex.Predict == nil && (line == "" || line == "r"):
 			answered = true
 		case open && (line == "n" || line == "next"):
 			return errLeftOpen
@@ -83,10 +83,10 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 			if err := p.Tasks.Reveal(ctx, ex); err != nil {
 				return err
 			}
-			return p.finish(ctx, s)
+			return p.finish(ctx, s, files)
 		case line == "h" || line == "hint":
 			err = p.Tasks.Hint(ctx, ex)
-		case files != nil && (line == "u" || strings.HasPrefix(line, "u ")):
+		case files != nil && isRestore(line):
 			p.restoreFile(ctx, ex, strings.TrimSpace(line[1:]))
 		case ex.Predict == nil || isCommand(line) || p.callsTool(line):
 			stop()
@@ -107,7 +107,7 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 				return p.predicted(ctx, s)
 			}
 			if passed {
-				return p.finish(ctx, s)
+				return p.finish(ctx, s, files)
 			}
 		}
 		if err != nil {
@@ -159,7 +159,8 @@ func (p Player) mayLeaveOpen(ex format.Exercise) bool {
 }
 
 // finish waits while the learner reads an explanation. If they stop there, the exercise is not asked again.
-func (p Player) finish(ctx context.Context, s Step) error {
+// files is nil unless the lesson keeps a copy for the exercise.
+func (p Player) finish(ctx context.Context, s Step, files *Copy) error {
 	if s.repeated { // the step around it goes on
 		return nil
 	}
@@ -174,7 +175,43 @@ func (p Player) finish(ctx context.Context, s Step) error {
 			return err
 		}
 	}
-	return p.offer(ctx, "d", "our solution", func() string { return p.solution(ctx, *s.Exercise) })
+	if s.Exercise.Predict != nil {
+		return p.pause(ctx)
+	}
+	return p.revise(ctx, *s.Exercise, files)
+}
+
+// revise lets the learner go on working on a task that they have passed or skipped, until they continue. A check that
+// fails now takes no points away. files may be nil.
+func (p Player) revise(ctx context.Context, ex format.Exercise, files *Copy) error {
+	prompt := "Enter: continue"
+	if p.solution(ctx, ex) != "" {
+		prompt += ", d: our solution"
+	}
+
+	for {
+		line, err := p.askOrSave(ctx, files, prompt)
+		saved := errors.Is(err, errSaved)
+		switch {
+		case saved && !checksOnSave(ex):
+			err = p.Tasks.(Copier).Apply(ctx, ex)
+		case saved, line == "r":
+			_, err = p.Tasks.Attempt(ctx, ex, "")
+		case err != nil, line == "", line == "s", line == "skip":
+			return err
+		case line == "h", line == "hint":
+			err = p.Tasks.Hint(ctx, ex)
+		case line == "d" && p.solution(ctx, ex) != "":
+			err = p.Screen.Show(strings.TrimSuffix(p.solution(ctx, ex), "\n") + "\n")
+		case files != nil && isRestore(line):
+			p.restoreFile(ctx, ex, strings.TrimSpace(line[1:]))
+		default:
+			err = p.try(ctx, line)
+		}
+		if err != nil {
+			return err
+		}
+	}
 }
 
 // refusal returns what to tell a learner whose answer cannot be graded, or "" if it can.

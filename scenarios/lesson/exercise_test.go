@@ -74,7 +74,7 @@ func TestTheKeysOfATaskWithFiles(t *testing.T) {
 		finished bool
 	}{
 		"n":       {"prepare e", false},
-		"u a,d,n": {"prepare e,restore a,run d", false},
+		"u a,d,n": {"prepare e,restore a", false},
 		",d,":     {"prepare e,attempt e", true},
 		"s,d,":    {"prepare e,reveal e", true},
 	} {

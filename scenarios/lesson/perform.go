@@ -31,6 +31,12 @@ type Restorer interface {
 	Restore(ctx context.Context, declared format.LessonStep) (wait func())
 }
 
+// introducer is implemented by a Stage that shows more after a step than the step's text announces.
+type introducer interface {
+	// Introduction returns a paragraph in Markdown about what will follow the current step's commands, or "".
+	Introduction() string
+}
+
 // timeBound matches what makes a command take long, or depend on the time since the previous one.
 var timeBound = regexp.MustCompile(`\bsleep (\d+(?:\.\d+)?)\b|--for[ =]|ddsctl scenario run `)
 
@@ -72,7 +78,11 @@ func (p Player) perform(ctx context.Context, s Step) error {
 		first += fmt.Sprintf(" (about %.0f s)", takes.Seconds())
 	}
 	typed := p.typedAt(s)
-	if err := p.Screen.Show(s.announced(typed)); err != nil {
+	announcement := s.announced(typed)
+	if stage, ok := p.Stage.(introducer); ok {
+		announcement += stage.Introduction()
+	}
+	if err := p.Screen.Show(announcement); err != nil {
 		return err
 	}
 	restored := func() {}

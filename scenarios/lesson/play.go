@@ -253,9 +253,9 @@ const help = "" +
 	"- *Enter* continues, or runs the command that is shown.\n" +
 	"- `l` shows the current metrics of the lab.\n" +
 	"- `b` goes back to the previous step. If `b` is one of the answers, enter `back`.\n" +
-	"- `r` runs the commands of a step again, and `c` lists all of them.\n" +
+	"- `r` runs the commands of a step again, or checks a task again. `c` lists all commands of a step.\n" +
 	"- `h` shows a hint for a question or a task, and `s` skips it and shows the explanation.\n" +
-	"- `n` leaves a task for later, and keeps its points. So it does with a question that has had no verdict.\n" +
+	"- `n` leaves a task for later, or a question that has had no verdict. You can still earn its points.\n" +
 	"- `u FILE` restores a file of a task. After the task, `d` shows our solution.\n" +
 	"- `q` or Ctrl-C stops. `ddsctl learn` continues where you stopped.\n" +
 	"- Anything else is a command, such as `ddsctl fault list`. At a question, start it with `$`.\n" +
@@ -291,6 +291,10 @@ func (p Player) ask(ctx context.Context, prompt string, answers ...string) (stri
 
 // try runs a command that the learner has typed. A failure is shown, but does not end the lesson.
 func (p Player) try(ctx context.Context, line string) error {
+	if isKey(line) {
+		return p.Screen.Show(whyInactive(line))
+	}
+
 	err := p.Lab.Run(ctx, strings.TrimSpace(strings.TrimPrefix(line, "$")))
 	if err == nil || ctx.Err() != nil {
 		return err

@@ -107,6 +107,8 @@ func (p Player) learnersTurn(ctx context.Context, stage sharedStage, s Step, at 
 		case line == "", line == "c", line == "h", line == "hint":
 			revealed = true
 			err = p.Screen.Show(listing(s.Commands[at : at+1]))
+		case isKey(line):
+			err = p.try(ctx, line)
 		default:
 			printed, failure := stage.RunTyped(ctx, strings.TrimSpace(strings.TrimPrefix(line, "$")))
 			if ctx.Err() != nil || decides(*s.Declared, printed) {

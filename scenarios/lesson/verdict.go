@@ -127,7 +127,7 @@ func (p Player) offerExperiment(ctx context.Context, s Step) error {
 	}
 
 	s.verdict = &verdict{question: *s.Exercise}
-	return p.finish(ctx, s)
+	return p.finish(ctx, s, nil)
 }
 
 // runExperiment offers an experiment until it has succeeded or the learner skips it.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/draw/card"
+	"github.com/ddsctl/ddsctl/labs/format"
 )
 
 // Solution is the name of the row of a learner's own design.
@@ -15,7 +16,8 @@ const Solution = "your solution"
 type Comparison struct {
 	// Recorded has the experiment, and its trials if there is a recording of them.
 	Recorded Table `json:"recorded"`
-	// Measured are the trials that have run on this machine. They replace the recorded ones.
+	// Measured are the trials that have run on this machine. They replace the recorded ones of their
+	// designs, or all recorded ones if a figure depends on the speed of the machine.
 	Measured []Trial `json:"-"`
 	// Subject is the row that the step is about. It is "" for a task whose solution has not been measured.
 	Subject string `json:"subject,omitempty"`
@@ -30,6 +32,9 @@ func (c *Comparison) Card(now time.Time) *card.Card {
 	}
 
 	table := c.Recorded
+	if len(c.Measured) > 0 && dependsOnSpeed(table.Experiment) {
+		table.Trials = nil
+	}
 	for _, trial := range c.Measured {
 		table = table.With(trial)
 	}
@@ -90,4 +95,15 @@ func (c *Comparison) sentence(table Table) string {
 		return "This single trial has not shown the expected effect." + harmless
 	}
 	return conclusion
+}
+
+// NeedsNoTrial reports whether the recorded trials make a complete table, to which this machine cannot add a row.
+func (c *Comparison) NeedsNoTrial() bool {
+	return c.Subject != Solution && len(c.Recorded.Trials) > 0 && dependsOnSpeed(c.Recorded.Experiment)
+}
+
+// dependsOnSpeed reports whether a figure of an experiment is a time or a CPU load. Those differ between machines.
+func dependsOnSpeed(e format.Experiment) bool {
+	ofSpeed := []string{"s", "cores"}
+	return slices.Contains(ofSpeed, unitOf(e)) || (e.Price != nil && slices.Contains(ofSpeed, unitOf(PriceOf(e))))
 }

@@ -59,3 +59,19 @@ func TestATableWithoutARecordingInventsNoRow(t *testing.T) {
 	c.Measured = []Trial{measured(outage, Solution, 0)}
 	assert.Regexp(t, `a fixed ring +not measured *\n +your solution +0 *\n▶ The control has not`, cardText(c, 80))
 }
+
+func TestATimeIsNeverComparedWithOneFromAnotherMachine(t *testing.T) {
+	timed := outage
+	timed.Figure, timed.Value = "median latency", "p50"
+	recorded := []Trial{measured(timed, "a fixed ring", 3.2), measured(timed, "eject dead shards", 1.6)}
+	c := Comparison{Recorded: Table{timed, recorded}, Subject: "eject dead shards"}
+	assert.True(t, c.NeedsNoTrial())
+	assert.Regexp(t, `(?s)recorded: .*3.2s.*1.6s`, cardText(c, 80))
+
+	c.Subject, c.Measured = Solution, []Trial{measured(timed, Solution, 5.7)}
+	assert.False(t, c.NeedsNoTrial())
+	assert.Regexp(t, `a fixed ring +not measured *\n +your solution +▇+ 5.7s *\n`, cardText(c, 80))
+
+	c.Measured = append(c.Measured, measured(timed, "a fixed ring", 11))
+	assert.Regexp(t, `a fixed ring +▇+ 11s +the control *\n +your solution +▇+ 5.7s +\w`, cardText(c, 80))
+}

@@ -5,8 +5,11 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/ddsctl/ddsctl/internal/draw/card"
 	"github.com/ddsctl/ddsctl/internal/judge/answered"
+	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -49,13 +52,32 @@ func Asked(ex format.Exercise, declared format.LessonStep) string {
 	return strings.Join(strings.Fields(strings.ReplaceAll(text, "`", "")), " ")
 }
 
-// DecidedBy returns the question that an experiment answers, as a card shows it, or "".
-func DecidedBy(lab *format.Lab, e format.Experiment) string {
-	for _, ex := range lab.Exercises {
-		if source := answered.By(lab, ex.ID); source.Kind == answered.Experiment && source.Name == e.Name {
-			asks := func(s format.LessonStep) bool { return s.Exercise == ex.ID }
-			return Asked(ex, lab.Lesson[slices.IndexFunc(lab.Lesson, asks)])
+// TableCard returns the card of a comparison, or nil if that has no trials. Above the table stands the question that
+// the named step answers. Without a step, it is the question that the experiment itself answers.
+func TableCard(lab *format.Lab, step string, c experiment.Comparison) *card.Card {
+	table := c.Card(time.Now())
+	if table == nil {
+		return nil
+	}
+
+	if step == "" {
+		table.Question = answeredAt(lab, c.Recorded.Experiment.Name, answered.Experiment)
+	} else {
+		table.Question = answeredAt(lab, step, answered.Show, answered.Exercise)
+	}
+	return table
+}
+
+// answeredAt returns the last question that a step or an experiment answers, as a card shows it, or "".
+func answeredAt(lab *format.Lab, name string, kinds ...answered.Kind) (question string) {
+	for _, declared := range lab.Lesson {
+		at := slices.IndexFunc(lab.Exercises, func(ex format.Exercise) bool { return ex.ID == declared.Exercise })
+		if at < 0 {
+			continue
+		}
+		if source := answered.By(lab, declared.Exercise); source.Name == name && slices.Contains(kinds, source.Kind) {
+			question = Asked(lab.Exercises[at], declared)
 		}
 	}
-	return ""
+	return question
 }

@@ -49,7 +49,6 @@ func StepsOf(lab *format.Lab) (steps []Step) {
 	if lab == nil {
 		return nil
 	}
-	decided := map[string]string{} // by the name of the step that answers them
 	for _, declared := range lab.Lesson {
 		s := Step{Name: declared.Show, Title: declared.Show, Variant: declared.Variant}
 		s.SetUp = declared.Variant != "" || len(declared.Needs) > 0
@@ -58,12 +57,9 @@ func StepsOf(lab *format.Lab) (steps []Step) {
 				s.Name, s.Title, s.Variant = ex.ID, ex.Title, ex.Variant
 				s.Question = QuestionOf(ex, declared)
 				s.Recheck = recheckOf(ex, declared.Moment, steps)
-				if source := answered.By(lab, ex.ID); source.Kind == answered.Show || source.Kind == answered.Exercise {
-					decided[source.Name] = Asked(ex, declared)
-				}
 			}
 		}
-		s.Decides = decided[s.Name]
+		s.Decides = answeredAt(lab, s.Name, answered.Show, answered.Exercise)
 		s.View, s.Nodes, s.Moment = declared.View, declared.Nodes, declared.Moment
 		s.Demonstration = demonstrationOf(declared)
 		s.declareFix(lab, declared)

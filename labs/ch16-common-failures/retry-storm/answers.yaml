@@ -45,7 +45,8 @@ budget:
   explanation: |
     A budget keeps the benefit of retries: a single failure is hidden from the user. When everything fails, it is used up at once, and the
     load grows by a tenth per service. The database keeps up as soon as it is fast again, and the failure ends with its cause. Without the
-    limit on savings, a quiet week would pay for a long storm.
+    limit on savings, a quiet week would pay for a long storm. The price shows on a *flaky day*, when two thirds of the queries fail at
+    random: retries could hide most of those failures, but the budget runs out.
 
 short-queue:
   solution: {number: 0, personal: "{{rate}}"}

@@ -198,7 +198,7 @@ func TestWithoutAnEngineThePathLeadsFromTheFirstLessonToTheFinalProject(t *testi
 		"faas-2fa", "etcd-locks", "reduce-count", "retry-storm"}, watched)
 
 	s.press("\r")
-	s.sees("Looking back", "1 prediction, and missed 1", "You predicted: 33 %", "The lesson: ", "more lines")
+	s.sees("Looking back", "1 prediction, and missed 1", `predicted\s+33\s+%`, `hot\s+keys`, "Your final project")
 	s.press("q\r")
 	require.Zero(t, s.end())
 

@@ -119,7 +119,9 @@ func run(ctx context.Context, ws *workspace.Workspace, screen course.Screen, arg
 	} else {
 		err = screen(ctx, watch)
 	}
-	if total, failure := b.Score(); err == nil && failure == nil {
+	if err == nil && b.IsFinished() {
+		ws.Say("%s", b.Ending())
+	} else if total, failure := b.Score(); err == nil && failure == nil {
 		ws.Say("you have the points of %d of %d rounds. `ddsctl design %s %s` continues.",
 			total.Passed, len(b.Rounds()), quote.Path(b.Name), quote.Path(dir))
 	}

@@ -82,7 +82,7 @@ func orRecording(ctx context.Context, ws *workspace.Workspace, screen course.Scr
 		return course.EndWatchedPath(ctx, ws, screen)
 	}
 
-	onward := "`ddsctl learn` looks back on your path."
+	onward := course.Continuation("") + "."
 	if next != "" {
 		onward = "`ddsctl learn " + next + "` continues."
 	}

@@ -92,6 +92,21 @@ func (n *navigator) design(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
+
+	err = design.Watch(ctx, n.ws, b, files, 0)
 	n.farewell = fmt.Sprintf("`ddsctl design %s` continues with your design, and `ddsctl learn` with your path.", name)
-	return design.Watch(ctx, n.ws, b, files, 0)
+	if b.IsFinished() {
+		n.farewell = b.Ending()
+	}
+	return err
+}
+
+// projectRounds returns the learner's progress in the final project.
+func projectRounds(ctx context.Context) (tally, error) {
+	project, err := design.Open(ctx, curriculum.FinalProject)
+	if err != nil {
+		return tally{}, nil // its own command reports the error
+	}
+	total, err := project.Score()
+	return tally{total.Passed, len(project.Rounds())}, err
 }

@@ -72,6 +72,9 @@ func (m *courseMap) selectLab(line string) (s selection, advice string) {
 	}
 	shown := m.shownLabs()
 	n, err := strconv.Atoi(line)
+	if n == len(shown)+1 && s.activity == takeLesson && m.listsProject() {
+		return selection{designSystem, curriculum.FinalProject}, ""
+	}
 	if err != nil || n < 1 || n > len(shown) {
 		return s, fmt.Sprintf("Type the number of a lab, from 1 to %d.", len(shown))
 	}

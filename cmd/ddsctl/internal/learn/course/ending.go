@@ -3,6 +3,7 @@ package course
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/curriculum"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/design"
@@ -25,31 +26,42 @@ func EndWatchedPath(ctx context.Context, ws *workspace.Workspace, screen Screen)
 	})
 }
 
+// keyTables shows the tables of all lessons on the last screen of the path.
+const keyTables = "t"
+
 // end shows the last screen of a path, which looks back and leads to the final project.
 func (n *navigator) end(ctx context.Context, p path) error {
 	project, err := design.Open(ctx, curriculum.FinalProject)
 	if err != nil {
 		return err
 	}
-	text, err := lookBack(ctx, p)
+	taken := p.taken(ctx)
+	surprises, err := review.Surprises(taken)
 	if err != nil {
 		return err
 	}
 
 	labenv.Follow(ctx, n.ws, "") // the text needs the whole screen
-	n.turn()
 	if n.ws.Page != nil {
 		n.ws.Page.Place("the end of " + p.route.String())
 	}
-	if err := n.ws.Markdown(text + projectOffer(project, p.noEngine)); err != nil {
-		return err
-	}
 
-	if n.askKey(ctx, "[Enter: continue to the final project, q: stop] ") == keyStop {
-		n.farewell = fmt.Sprintf("`ddsctl design %s` starts your final project, and `ddsctl learn` looks back again.",
-			project.Name)
+	key, text := keyTables, lookBack(p.route, surprises)+projectOffer(project, p)
+	for key == keyTables {
+		n.turn()
+		if err := n.ws.Markdown(text); err != nil {
+			return err
+		}
+		key = n.askKey(ctx, "[Enter: continue to the final project, t: tables, q: stop] ", keyTables)
+		if key == keyTables {
+			text = review.Tables(ctx, taken)
+		}
+	}
+	if key == keyStop {
+		n.farewell = fmt.Sprintf("`ddsctl design %s` opens your final project, and %s.", project.Name, Continuation(""))
 		return nil
 	}
+
 	n.turn()
 	if p.noEngine {
 		return n.designOnPaper(project)
@@ -57,8 +69,8 @@ func (n *navigator) end(ctx context.Context, p path) error {
 	return n.design(ctx, project.Name)
 }
 
-func lookBack(ctx context.Context, p path) (string, error) {
-	var taken []*labs.Lab
+// taken returns the labs whose lessons the learner has played or watched to the end.
+func (p path) taken(ctx context.Context) (taken []*labs.Lab) {
 	for _, s := range p.all {
 		if !s.ended && !s.watched {
 			continue
@@ -67,18 +79,24 @@ func lookBack(ctx context.Context, p path) (string, error) {
 			taken = append(taken, lab)
 		}
 	}
-
-	text, err := review.Markdown(ctx, taken)
-	return fmt.Sprintf("\n## Looking back\n\nYou have reached the end of **%s**. Here are your results, and below "+
-		"them is your final project, `ddsctl design %s`.\n%s", p.route, curriculum.FinalProject, text), err
+	return taken
 }
 
-func projectOffer(project *design.Brief, noEngine bool) string {
+func lookBack(r route, surprises string) string {
+	return fmt.Sprintf("\n## Looking back\n\nYou have reached the end of **%s**. %s\n"+
+		"\nEnter `t` to see what each design bought, and what it cost.\n", r, strings.TrimSpace(surprises))
+}
+
+func projectOffer(project *design.Brief, p path) string {
+	if p.project.finished() {
+		return fmt.Sprintf("\n## Your final project\n\n**%s.** %s\n", project.Title, project.Ending())
+	}
+
 	text := fmt.Sprintf("\n## Your final project\n\n**%s.** %s So far, each lab gave you its pattern. "+
 		"Now you get requirements and a budget, and choose the patterns yourself: `ddsctl design %s`. "+
 		"`ddsctl learn --patterns` compares them.\n",
 		project.Title, project.Format.Summary, project.Name)
-	if noEngine {
+	if p.noEngine {
 		text += "\nWithout Docker, you get the brief and can design on paper, but ddsctl cannot test your design.\n"
 	}
 	return text

@@ -59,7 +59,7 @@ func (n *navigator) finish(ctx context.Context, session *lessons.Session, steps 
 		return "", err
 	}
 
-	text += " " + p.onward() + "\n" + offer
+	text += " " + Onward(p.next()) + "\n" + offer
 	if name := nextBrief(briefs); name != "" && p.next() != "" { // at the end, the final project comes first
 		text += fmt.Sprintf("\nYou are ready to design a system yourself: `ddsctl design %s`.\n", name)
 	}
@@ -121,11 +121,7 @@ func (n *navigator) leave(
 
 	switch name := session.Lab.Project.Name; key {
 	case keyStop:
-		onward := "continues with " + p.next()
-		if p.next() == "" {
-			onward = "looks back on your path"
-		}
-		n.farewell = fmt.Sprintf("`ddsctl learn` %s, and `ddsctl lab down %s` removes this lab.", onward, name)
+		n.farewell = fmt.Sprintf("%s, and `ddsctl lab down %s` removes this lab.", Continuation(p.next()), name)
 		return false, nil
 	case keyWrite:
 		return n.write(ctx, session, p, program)

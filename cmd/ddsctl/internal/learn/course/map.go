@@ -198,7 +198,7 @@ func (m *courseMap) markdown(advice string) string {
 	if advice != "" {
 		text = "**" + advice + "**\n\n"
 	} else if m.isAtEnd() && !m.showsBriefs {
-		text = strings.TrimSpace(text) + " **Enter looks back,** and leads to your final project.\n\n"
+		text = strings.TrimSpace(text) + " " + m.endNote() + "\n\n"
 	} else if name := nextBrief(m.briefs); name != "" && !m.showsBriefs {
 		text = fmt.Sprintf("%s **You are ready for the brief %s:** type `d`.\n\n", strings.TrimSpace(text), name)
 	}
@@ -217,6 +217,25 @@ func (m *courseMap) markdown(advice string) string {
 			"Your progress counts for both.\n", lessons.of, len(m.all))
 	}
 	return text
+}
+
+// endNote returns what Enter does at the end of the path.
+func (m *courseMap) endNote() string {
+	if m.project.finished() {
+		return "**Your final project is finished, too.** Enter looks back."
+	}
+	return "**Enter looks back,** and leads to your final project."
+}
+
+// listsProject reports whether the final project follows the labs in their table.
+func (m *courseMap) listsProject() bool { return m.opened == nil && m.project.of > 0 }
+
+// projectRow returns the cells that name the final project, and that show its progress.
+func (m *courseMap) projectRow() (name, state string) {
+	if state = m.project.String(); m.project.done == 0 {
+		state = "new"
+	}
+	return "final project: " + curriculum.FinalProject, state
 }
 
 func tableRow(cells ...string) string { return "| " + strings.Join(cells, " | ") + " |\n" }
@@ -243,6 +262,11 @@ func (m *courseMap) chapterTable() string {
 		text += tableRow(strconv.Itoa(c.number), c.topic,
 			finishedLessons(stops).String(), programs.String(), incidents.String(), note)
 	}
+
+	if m.listsProject() {
+		name, state := m.projectRow()
+		text += tableRow(string(designSystem), name, state, "", "", "")
+	}
 	return text
 }
 
@@ -255,6 +279,11 @@ func (m *courseMap) labTable() string {
 		}
 		text += tableRow(strconv.Itoa(i+1), name, m.demands[s.Slug].Needs(), m.demands[s.Slug].Takes(),
 			s.lessonState(), m.stages[s.Slug].String(), m.cases[s.Slug].String())
+	}
+
+	if m.listsProject() {
+		name, state := m.projectRow()
+		text += tableRow(strconv.Itoa(len(m.shownLabs())+1), name, "", "", state, "", "")
 	}
 	return text
 }

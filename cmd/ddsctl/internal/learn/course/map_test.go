@@ -134,3 +134,14 @@ func TestEveryChapterOfTheCatalogueHasATopic(t *testing.T) {
 		require.Contains(t, chapterTopics, e.SecondEdition, e.Slug)
 	}
 }
+
+func TestTheFinalProjectIsOnTheMap(t *testing.T) {
+	m := smallMap()
+	m.project = tally{2, 4}
+	require.Contains(t, m.markdown(""), "| 3 | final project: shop |  |  | 2/4 |")
+	chosen, _ := m.enter("3")
+	require.Equal(t, selection{designSystem, "shop"}, chosen)
+
+	m.all[2].ended, m.project = true, tally{4, 4}
+	require.Regexp(t, `(?s)Your final project is finished.*final project: shop \|  \|  \| done`, m.markdown(""))
+}

@@ -60,6 +60,7 @@ type path struct {
 	route    route
 	chosen   bool   // by the learner
 	all      []stop // in the order of the course
+	project  tally  // the rounds of the final project
 	noEngine bool   // only recordings can be watched
 }
 
@@ -90,6 +91,11 @@ func loadPath(ctx context.Context, store progress.Store) (path, error) {
 		}
 		p.all = append(p.all, s)
 	}
+
+	if p.project, err = projectRounds(ctx); err != nil {
+		return p, err
+	}
+
 	text, _ := userfile.ReadRegular(routeFile(), userfile.Text) // without it, the learner is asked again
 	if r := route(strings.TrimSpace(string(text))); r == shortPath || r == wholeBook {
 		p.route, p.chosen = r, true
@@ -139,14 +145,6 @@ func (p path) after(slug string) path {
 		p.all[at].ended = true
 	}
 	return p
-}
-
-// onward returns a sentence about what comes next, in Markdown.
-func (p path) onward() string {
-	if next := p.next(); next != "" {
-		return fmt.Sprintf("The next lab is `%s`.", next)
-	}
-	return fmt.Sprintf("No lab of %s is left: a look back and your final project come next.", p.route)
 }
 
 // unfinishedAmong returns the running lab that the learner most likely wants to work on, or "" if there is none with an
@@ -224,6 +222,9 @@ func Invitation(ctx context.Context) (string, error) {
 	text := fmt.Sprintf("You have finished %d of the %d labs of %s.\n", lessons.done, lessons.of, p.route)
 	if next := p.next(); next != "" {
 		return text + "Continue with " + next + ":", nil
+	}
+	if p.project.finished() {
+		return text + "Your final project is finished, too. Look back, or choose another lab:", nil
 	}
 	return text + "Look back, and begin your final project:", nil
 }

@@ -58,13 +58,13 @@ func TestTheLessonAndTheMapNameTheSameNextLab(t *testing.T) {
 	m := take("retry-storm") // out of turn
 	for _, next := range []string{"sharded-redis", "https-sidecar", "replicated-service", "hot-shard", "doc-search",
 		"faas-2fa", "etcd-locks", "reduce-count"} {
-		require.Equal(t, "The next lab is `"+next+"`.", m.onward())
+		require.Equal(t, "The next lab is `"+next+"`.", Onward(m.next()))
 		require.Contains(t, m.overview(), "**next: "+next+"**")
 		require.Contains(t, m.markdown(""), "**next: "+next+"**")
 		m = take(next)
 	}
 
-	require.Contains(t, m.onward(), "final project")
+	require.Contains(t, Onward(m.next()), "final project")
 	require.Contains(t, m.markdown(""), "Enter looks back")
 	chosen, _ := m.enter("")
 	require.Equal(t, endPath, chosen.activity)

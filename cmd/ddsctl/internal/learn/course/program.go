@@ -45,7 +45,7 @@ func (n *navigator) write(
 		return false, err
 	}
 
-	if err := session.Show(fmt.Sprintf("Your program stays in `%s`. %s\n", folder.Dir, on.onward())); err != nil {
+	if err := session.Show(fmt.Sprintf("Your program stays in `%s`. %s\n", folder.Dir, Onward(on.next()))); err != nil {
 		return false, err
 	}
 	if n.askKey(ctx, "[Enter: continue, q: stop] ") == keyStop {

@@ -191,6 +191,19 @@ func (d design) nodes() (all []node) {
 	return all
 }
 
+// replicaAdvice returns a further line for a log that names a single replica, which no node can look up, or "".
+func (d design) replicaAdvice(log string) string {
+	for _, s := range d.services {
+		for _, n := range s.nodes() {
+			if n.name != s.name && strings.Contains(log, n.name) {
+				return fmt.Sprintf("\n%s is only the dashboard's name for a replica. The host name %s means all "+
+					"replicas; to name single nodes, give each its own service.", n.name, s.name)
+			}
+		}
+	}
+	return ""
+}
+
 func (s service) nodes() (all []node) {
 	if s.replicas == 1 {
 		return []node{{s.name, s.part.Name}}

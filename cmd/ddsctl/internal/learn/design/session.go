@@ -63,7 +63,8 @@ func (s *session) start(ctx context.Context) (broken []Objective, err error) {
 	}
 	err = s.site.start(ctx, s.design)
 	if e, ok := errors.AsType[*ready.ExitError](err); ok && s.design.has(e.Service) {
-		return invalid("all nodes start", e.Service+" has exited:\n"+strings.Join(e.Log, "\n")), nil
+		log := strings.Join(e.Log, "\n")
+		return invalid("all nodes start", e.Service+" has exited:\n"+log+s.design.replicaAdvice(log)), nil
 	}
 	if e, ok := errors.AsType[*ready.TimeoutError](err); ok && s.design.has(e.Service) {
 		broken = invalid("all nodes start", e.Service+" is not ready: ddsctl waited for "+e.Waiting)

@@ -17,6 +17,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -177,4 +178,22 @@ func TestAChangedRequirementCountsByItselfOnceTheOriginalOnesAreMet(t *testing.T
 	page, err := os.ReadFile(filepath.Join(xdg.StateHome, "ddsctl", "designs", "design-shop-change.html"))
 	require.NoError(t, err)
 	require.Regexp(t, `(?s)Personal pages.*✗ \d+ % of`, string(page))
+}
+
+func TestTheLastRoundOfTheFinalProjectHasAnEnding(t *testing.T) {
+	s, _, _ := play(t, &fakeSite{}, 0)
+	var shown strings.Builder
+	s.con = console.New(nil, &shown, &shown)
+	w := &watcher{session: s}
+	require.NoError(t, w.offerChange())
+	require.NotContains(t, shown.String(), "finished")
+
+	require.NoError(t, w.advance(t.Context()))
+	require.Regexp(t, `(?s)14 of 14 points.*You have finished your final project`, shown.String())
+}
+
+func TestAProxyThatNamesAReplicaLearnsTheRuleForNames(t *testing.T) {
+	exited := &ready.ExitError{Service: "front", Log: []string{"could not resolve address 'shop-2'."}}
+	_, result, _ := play(t, &fakeSite{unready: exited}, 0)
+	require.Contains(t, result.Rounds[0].Objectives[0].Detail, "The host name shop means all replicas")
 }

@@ -69,12 +69,26 @@ func (w *watcher) advance(ctx context.Context) error {
 func (w *watcher) offerChange() error {
 	next := w.rounds.Index() + 1
 	if next == len(w.rounds.Rows) {
-		return nil
+		return w.sayEnding()
 	}
+
 	w.only = next + 1
 	round := w.brief.Rounds()[next]
 	text := fmt.Sprintf("**Round %d: %s.** %s\n\nWill your design cope? Press Enter to see, or change it first.",
 		w.only, round.Title, round.Text)
+	return w.show(text)
+}
+
+// sayEnding closes the brief if all of its rounds have been passed.
+func (w *watcher) sayEnding() error {
+	if !w.brief.IsFinished() {
+		return nil
+	}
+	return w.show(w.brief.Ending() + "\n\nEnter `q` to leave, or go on improving your design.")
+}
+
+// show prints a text in Markdown.
+func (w *watcher) show(text string) error {
 	if w.page == nil {
 		w.con.Tell("%s", text)
 		return nil

@@ -112,10 +112,7 @@ func (l *lecture) addReadings(steps []lesson.Step) {
 }
 
 func (l *lecture) aloneFarewell() string {
-	onward := "No lab of your path is left: a look back and your final project come next."
-	if l.nextLab != "" {
-		onward = "The next lab is `" + l.nextLab + "`."
-	}
+	onward := course.Onward(l.nextLab)
 	return "**You have watched this lab.** " + onward + "\n\nRecordings earn no points. With Docker, `ddsctl learn` " +
 		"lets you break and fix each lab yourself; `ddsctl doctor` shows what is missing."
 }

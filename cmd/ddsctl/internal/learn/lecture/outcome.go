@@ -105,8 +105,7 @@ func (o *outcome) addRecordedTable(ctx context.Context, it *item) {
 
 	e := it.lab.Format.Experiments[by.Index]
 	comparison := trials.Comparison{Recorded: embedded.Table(ctx, it.lab, e)}
-	if table := comparison.Card(time.Now()); table != nil {
-		table.Question = moment.DecidedBy(it.lab.Format, e)
+	if table := moment.TableCard(it.lab.Format, "", comparison); table != nil {
 		o.Source, o.Card, o.Asks = recorded, table, table.Question != ""
 	}
 }

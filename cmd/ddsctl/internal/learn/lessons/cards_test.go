@@ -37,6 +37,8 @@ type heldPage struct {
 func (p *heldPage) Progress() io.Writer        { return io.Discard }
 func (p *heldPage) Seen() []telemetry.Snapshot { return p.seen }
 
+func (p *heldPage) Markdown(string) error { return nil }
+
 func (p *heldPage) Hold(result *card.Card, found *moment.Found) {
 	p.card = result
 	p.held = found

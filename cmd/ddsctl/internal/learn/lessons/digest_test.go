@@ -60,10 +60,10 @@ func TestCommandsThatDifferInTheMiddleAreShownWhole(t *testing.T) {
 		return err
 	}
 	f := fakelab.New(t)
-	teaching := &labDriver{env: f.Env()}
-	teaching.tools = shell.ToolsOf(lab, false)
+	driver := &labDriver{env: f.Env()}
+	driver.tools = shell.ToolsOf(lab, false)
 
-	_, err = perform.Stage{Env: f.Env(), Project: f.Files.Slug, Performer: teaching}.PerformDigested(t.Context(), step,
+	_, err = perform.Stage{Env: f.Env(), Project: f.Files.Slug, Performer: driver}.PerformDigested(t.Context(), step,
 		capture)
 
 	require.NoError(t, err)
@@ -73,9 +73,9 @@ func TestCommandsThatDifferInTheMiddleAreShownWhole(t *testing.T) {
 }
 
 func TestALessonCallsAToolByItsNameAndExplainsThatOnce(t *testing.T) {
-	teaching := &labDriver{tools: shell.LabTools{"etcdctl": {Node: "admin"}}}
+	driver := &labDriver{tools: shell.LabTools{"etcdctl": {Node: "admin"}}}
 	const text = "Run `ddsctl lab exec admin etcdctl get a`.\n"
 	require.Equal(t, "Run `etcdctl get a`.\n\nIn this lesson, `etcdctl` stands for `ddsctl lab exec admin etcdctl`.\n",
-		teaching.withTools(text))
-	require.Equal(t, "Run `etcdctl get a`.\n", teaching.withTools(text))
+		driver.withTools(text))
+	require.Equal(t, "Run `etcdctl get a`.\n", driver.withTools(text))
 }

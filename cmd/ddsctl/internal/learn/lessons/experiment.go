@@ -3,7 +3,6 @@ package lessons
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
@@ -41,8 +40,7 @@ func (s sessionStage) Experiment(ctx context.Context, e format.Experiment) error
 
 	comparison := experiment.Comparison{Recorded: experiment.Table{Experiment: e}, Measured: table.Trials}
 	s.cards.trials.keepTable(comparison)
-	result := comparison.Card(time.Now())
-	result.Question = moment.DecidedBy(s.cards.lab.Format, e)
+	result := moment.TableCard(s.cards.lab.Format, "", comparison)
 	if s.Env.Page == nil {
 		s.Env.Tell("%s", result.Title)
 		for _, row := range result.Table {

@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/note"
 	"github.com/ddsctl/ddsctl/internal/draw/card"
+	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -34,12 +35,13 @@ func (s *Session) Prepare(ctx context.Context, ex format.Exercise) error {
 func (c *resultCards) showTable(ctx context.Context) {
 	comparison := *c.step.Comparison
 	comparison.Recorded = embedded.Table(ctx, c.lab.Lab, comparison.Recorded.Experiment)
-	question := c.step.Decides // a trial can outlast the step
-	c.trials.compare(ctx, comparison, func(table *card.Card) {
-		if table != nil {
-			table.Question = question
-		}
-		c.hold(table)
+	if comparison.Subject == "" {
+		_ = c.ws.Markdown(solutionIntroduction(comparison.Recorded.Experiment)) // the prompt reports a closed screen
+	}
+
+	step := c.step.Name // a trial can outlast the step
+	c.trials.compare(ctx, comparison, func(current experiment.Comparison) {
+		c.hold(moment.TableCard(c.lab.Format, step, current))
 	})
 	if comparison.Subject == "" {
 		c.trials.wait("measuring your solution; Ctrl-C skips this")

@@ -131,6 +131,7 @@ func (s *Session) Attempt(ctx context.Context, ex format.Exercise, answer string
 		return s.attemptAgain(ctx, ex, answer)
 	}
 
+	s.AcknowledgeSave(ex)
 	s.cards.trials.stop()
 	s.showView(ex)
 	if study.NeedsLab(ex) {
@@ -152,7 +153,9 @@ func (s *Session) Attempt(ctx context.Context, ex format.Exercise, answer string
 	switch {
 	case grade.Passed():
 		s.answered()
+		stop := s.WhenSaved(ctx, ex, s.cards.trials.skipRunning)
 		s.cards.show(ctx)
+		stop()
 	case s.question: // the sentence must wait for the right number, which may get this measurement again
 		s.cards.showUnexplained(ctx)
 	default:

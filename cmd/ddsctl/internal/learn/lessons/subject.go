@@ -69,6 +69,7 @@ func (s *Session) showView(ex format.Exercise) {
 
 // Apply implements lesson.Copier.
 func (s *Session) Apply(ctx context.Context, ex format.Exercise) error {
+	s.AcknowledgeSave(ex)
 	s.cards.trials.stop()
 	s.showView(ex)
 	return s.Grader.Apply(ctx, ex)

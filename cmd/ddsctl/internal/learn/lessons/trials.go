@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/review"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
-	"github.com/ddsctl/ddsctl/internal/draw/card"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
@@ -23,7 +23,7 @@ type trialRunner struct {
 
 	// measured has the valid trials of the declared designs, by experiment. A running job may change it.
 	measured map[string]experiment.Table
-	cancel   func() // nil unless a job has been started
+	skip     atomic.Pointer[func()] // nil unless a job has been started
 	done     chan struct{}
 }
 
@@ -34,7 +34,8 @@ func (c *trialRunner) start(ctx context.Context, job func(skippable context.Cont
 	c.stop()
 	skippable, cancel := context.WithCancelCause(ctx)
 	skip, done := func() { cancel(errSkipped) }, make(chan struct{})
-	c.cancel, c.done = skip, done
+	c.skip.Store(&skip)
+	c.done = done
 
 	go func() {
 		defer close(done)
@@ -48,19 +49,22 @@ func (c *trialRunner) busy() bool {
 	case <-c.done:
 		return false
 	default:
-		return c.cancel != nil
+		return c.skip.Load() != nil
 	}
 }
 
 // stop skips the rest of a running trial, and waits until its failure has ended.
 func (c *trialRunner) stop() {
-	if c.cancel == nil {
-		return
-	}
-
-	c.cancel()
+	c.skipRunning()
 	c.wait("restoring the lab")
-	c.cancel = nil
+	c.skip.Store(nil)
+}
+
+// skipRunning skips the rest of a running trial without waiting. Any goroutine may call it.
+func (c *trialRunner) skipRunning() {
+	if skip := c.skip.Load(); skip != nil {
+		(*skip)()
+	}
 }
 
 // wait shows a line of progress until a running job has ended.
@@ -112,18 +116,23 @@ func (c *trialRunner) measureControl(ctx context.Context, e format.Experiment, t
 	})
 }
 
-// compare measures the design that the lab runs, unless that has had a trial, and calls show whenever the card changes.
-func (c *trialRunner) compare(ctx context.Context, comparison experiment.Comparison, show func(*card.Card)) {
+// compare measures the design that the lab runs, unless that has had a trial, and calls show whenever the table
+// changes.
+func (c *trialRunner) compare(ctx context.Context, comparison experiment.Comparison, show func(experiment.Comparison)) {
 	c.stop()
 	e := comparison.Recorded.Experiment
 	earlier := c.measured[e.Name].Trials
 	if comparison.Subject == "" {
 		comparison.Subject = experiment.Solution
 	}
+	if comparison.NeedsNoTrial() && len(earlier) < len(experiment.Designs(e)) {
+		show(comparison)
+		return
+	}
 	if c.has(e, comparison.Subject) {
 		comparison.Measured = earlier
 		c.keepTable(comparison)
-		show(comparison.Card(time.Now()))
+		show(comparison)
 		return
 	}
 
@@ -132,7 +141,7 @@ func (c *trialRunner) compare(ctx context.Context, comparison experiment.Compari
 		if trial.Valid() {
 			c.keepTable(comparison)
 		}
-		show(comparison.Card(time.Now()))
+		show(comparison)
 	}
 	report(experiment.Trial{Design: comparison.Subject})
 

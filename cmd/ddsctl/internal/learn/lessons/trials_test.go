@@ -4,6 +4,8 @@ import (
 	"context"
 	"io"
 	"iter"
+	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -13,6 +15,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv/fakelab"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/perform"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/review"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
@@ -84,7 +87,7 @@ type fixing struct {
 	task  format.Exercise
 }
 
-func newFixing(t *testing.T, controlVariant string) fixing {
+func beforeFixing(t *testing.T, controlVariant string) fixing {
 	task := format.Exercise{ID: "fix", Edit: &format.Edit{}}
 	f := fixing{Lab: fakelab.New(t, task), page: &interruptiblePage{}, task: task}
 	running := func(name string) []format.Step {
@@ -107,7 +110,13 @@ func newFixing(t *testing.T, controlVariant string) fixing {
 	f.cards.turn(lesson.Step{Exercise: &task})
 
 	f.Prints = func() string { return "100" }
-	f.cards.trials.measureControl(t.Context(), f.Files.Format.Experiments[0], task)
+	return f
+}
+
+// newFixing returns a lesson that has begun to measure the control.
+func newFixing(t *testing.T, controlVariant string) fixing {
+	f := beforeFixing(t, controlVariant)
+	f.cards.trials.measureControl(t.Context(), f.Files.Format.Experiments[0], f.task)
 	return f
 }
 
@@ -131,8 +140,7 @@ func TestTheCardOfAFixHasTheLearnersRowBesideTheControlOfThisMachine(t *testing.
 		assert.NotContains(t, f.page.text(), "recorded", "the recording is of another experiment")
 		assert.Nil(t, f.page.interrupt)
 
-		lookBack, err := review.Markdown(t.Context(), []*labs.Lab{f.Files})
-		require.NoError(t, err)
+		lookBack := review.Tables(t.Context(), []*labs.Lab{f.Files})
 		assert.Regexp(t, `(?s)\(your trials\).*careless +▇+ 100 +the control *\nyour solution +0 +better`, lookBack)
 	})
 }
@@ -143,7 +151,9 @@ func TestATableShowsTheQuestionThatItAnswers(t *testing.T) {
 		time.Sleep(time.Minute)
 		synctest.Wait()
 
-		f.cards.step.Decides = "Is anything lost?"
+		lab := f.Files.Format
+		lab.Exercises = append(lab.Exercises, format.Exercise{ID: "loses", Text: "Is anything lost?"})
+		lab.Lesson = slices.Insert(lab.Lesson, 0, format.LessonStep{Exercise: "loses", AnsweredBy: "fix"})
 		f.pass(t)
 		assert.Regexp(t, `(?s)Is anything lost\?.*your solution +0`, f.page.text())
 	})
@@ -209,3 +219,96 @@ func TestATuningTaskShowsTheLearnersNumberBesideThatOfAnEarlierSitting(t *testin
 	play(question, asked)
 	assert.Regexp(t, `(?s)a long timeout: 3617 ms.*with your solution: 1250 ms`, play(task, tuned))
 }
+
+// sit returns a Session at the task, and a function that saves the learner's file.
+func (f fixing) sit(t *testing.T) (s *Session, save func()) {
+	f.task.Edit.Files, f.task.Edit.Checks = []string{"twemproxy.yml"}, fakelab.PingTask().Do.Checks
+	env := f.cards.trials.env
+	s = &Session{labDriver: &labDriver{ws: f.cards.ws}, Grader: study.NewGrader(env, f.Files.Slug)}
+	s.cards.ws, s.cards.lab = f.cards.ws, f.cards.lab
+	s.cards.trials = trialRunner{env: env, project: f.Files.Slug, slug: f.Files.Slug}
+	s.cards.turn(lesson.Step{Exercise: &f.task})
+
+	dir := s.Copy(t.Context(), f.task).Dir
+	return s, func() { fakelab.Replace(t, dir, labs.Replacement{File: "twemproxy.yml", New: "# mine\n"}) }
+}
+
+func (*interruptiblePage) Measure() func() { return func() {} }
+
+func TestASaveIsAcknowledgedBeforeTheTrialOfTheControlHasEnded(t *testing.T) {
+	t.Chdir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		f := beforeFixing(t, "")
+		s, save := f.sit(t)
+		require.NoError(t, s.Prepare(t.Context(), f.task))
+		time.Sleep(4 * time.Second) // in the middle of a command, which cannot be interrupted
+
+		save()
+		go func() { _, _ = s.Attempt(t.Context(), f.task, "") }()
+		time.Sleep(time.Second)
+		synctest.Wait()
+		assert.True(t, s.cards.trials.busy())
+		assert.Contains(t, f.Shown.String(), "saved: applying your change")
+
+		time.Sleep(time.Hour)
+		assert.Equal(t, 1, strings.Count(f.Shown.String(), "saved"))
+	})
+}
+
+func TestASaveAfterAPassEndsTheTrialOfTheSolution(t *testing.T) {
+	t.Chdir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		f := beforeFixing(t, "")
+		f.Prints = func() string { return "PONG" }
+		s, save := f.sit(t)
+		save()
+		go func() { _, _ = s.Attempt(t.Context(), f.task, "") }()
+		time.Sleep(10 * time.Second)
+		synctest.Wait()
+		require.Contains(t, f.page.text(), "Your solution is being measured")
+
+		save()
+		time.Sleep(time.Second)
+		synctest.Wait()
+		assert.Equal(t, 2, strings.Count(f.Shown.String(), "saved: applying your change"))
+		time.Sleep(time.Hour)
+		assert.Contains(t, f.page.text(), "the trial was skipped")
+	})
+}
+
+func TestEveryTableOfAStepIsIntroducedBeforeItAppears(t *testing.T) {
+	catalogue, err := labs.Catalogue()
+	require.NoError(t, err)
+
+	introduced := map[string]string{}
+	for _, entry := range catalogue {
+		lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
+		require.NoError(t, err)
+
+		for _, step := range StepsOf(lab) {
+			if step.Declared == nil || step.Declared.Experiment == "" {
+				continue
+			}
+			_, cards := beginStep()
+			cards.lab = &study.Lab{Lab: lab}
+			cards.turn(step)
+
+			r := &reader{}
+			player := lesson.Player{Screen: r, Lab: r, Tasks: r, Bookmark: r}
+			player.Stage = silentStage{introducer: sessionStage{cards: cards}}
+			require.ErrorIs(t, player.Play(t.Context(), []lesson.Step{step}), io.EOF)
+			assert.Contains(t, r.read.String(), cards.step.Comparison.Recorded.Experiment.Label, step.Title)
+			introduced[step.Title] = r.read.String()
+		}
+	}
+	assert.Regexp(t, `(?s)an \*empty read\*.*compare \*one server\* and \*three shards\*.*64 MB.*\*empty reads\*`,
+		introduced["One address for three shards"])
+}
+
+// silentStage only introduces a step.
+type silentStage struct {
+	perform.Stage
+	introducer sessionStage
+}
+
+func (s silentStage) Introduction() string { return s.introducer.Introduction() }

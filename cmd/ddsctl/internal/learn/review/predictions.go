@@ -152,16 +152,13 @@ func lessonOf(lab *format.Lab, ex format.Exercise) string {
 }
 
 func (p Prediction) markdown(slug string) string {
-	text := fmt.Sprintf("\n**%s:** %s\n\n- You predicted: %s\n", slug, p.title, p.Predicted)
+	text := fmt.Sprintf("\n**%s** (%s). You predicted *%s*", p.title, slug, p.Predicted)
 	if p.isOpen {
-		return text + fmt.Sprintf("- It is still open: `ddsctl learn %s` returns to it.\n", slug)
+		return text + fmt.Sprintf(". It is still open: `ddsctl learn %s` returns to it.\n", slug)
 	}
 
 	if p.Actual != "" {
-		text += "- The result: " + p.Actual + "\n"
+		text += ", and the result was *" + p.Actual + "*"
 	}
-	if p.lesson != "" {
-		text += "- The lesson: " + p.lesson + "\n"
-	}
-	return text
+	return strings.TrimRight(text+". "+p.lesson, " ") + "\n"
 }

@@ -12,9 +12,10 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
-// Markdown returns the learner's surprises, and then their tables, in the order of the labs.
-func Markdown(ctx context.Context, taken []*labs.Lab) (string, error) {
-	var surprises, tables strings.Builder
+// Surprises returns the predictions that the learner has missed, in Markdown and in the order of the labs. It returns
+// "" if they have made none.
+func Surprises(taken []*labs.Lab) (string, error) {
+	var surprises strings.Builder
 	store, made, wrong := progress.New("", nil), 0, 0
 	for _, lab := range taken {
 		predictions, err := predictionsIn(store, lab)
@@ -29,16 +30,19 @@ func Markdown(ctx context.Context, taken []*labs.Lab) (string, error) {
 				surprises.WriteString(p.markdown(lab.Slug))
 			}
 		}
-		tables.WriteString(tablesOf(ctx, lab))
 	}
 
-	text := ""
-	if made > 0 {
-		text = fmt.Sprintf("\n## What surprised you\n\nYou made %s, and missed %d.\n%s",
-			console.Count(made, "prediction"), wrong, &surprises)
+	if made == 0 {
+		return "", nil
 	}
-	if tables.Len() > 0 {
-		text += "\n## What each design bought, and what it cost\n" + tables.String()
+	return fmt.Sprintf("You made %s, and missed %d.\n%s", console.Count(made, "prediction"), wrong, &surprises), nil
+}
+
+// Tables returns the tables of the lessons' experiments, in Markdown and in the order of the labs.
+func Tables(ctx context.Context, taken []*labs.Lab) string {
+	text := "\n## What each design bought, and what it cost\n"
+	for _, lab := range taken {
+		text += tablesOf(ctx, lab)
 	}
-	return text, nil
+	return text
 }

@@ -58,7 +58,7 @@ func (l learner) predict(number string) {
 }
 
 func (l learner) review() string {
-	text, err := Markdown(l.t.Context(), []*labs.Lab{l.lab})
+	text, err := Surprises([]*labs.Lab{l.lab})
 	require.NoError(l.t, err)
 	return text
 }
@@ -73,8 +73,8 @@ func TestAWrongFirstPredictionIsASurpriseWithItsLesson(t *testing.T) {
 
 	text := l.review()
 	assert.Contains(t, text, "You made 3 predictions, and missed 2.")
-	assert.Regexp(t, `requests fail\s+- You predicted: 33 %\n- The result: 4\d %\n- The lesson: .*hot keys`, text)
-	assert.Regexp(t, `predicted: no response.*\n- The result: an error.*\n- The lesson: .*ring does not`, text)
+	assert.Regexp(t, `requests fail.* You predicted \*33 %\*, and the result was \*4\d %\*\. .*hot keys`, text)
+	assert.Regexp(t, `predicted \*no response.*the result was \*an error.*ring does not`, text)
 	assert.NotContains(t, text, "How many keys move")
 }
 
@@ -83,7 +83,7 @@ func TestTheAnswerToAnOpenQuestionStaysSecret(t *testing.T) {
 	l.answer("when-it-dies", exercise.Evidence{Answer: "a"})
 
 	assert.Contains(t, l.review(), "still open: `ddsctl learn sharded-redis` returns to it")
-	assert.NotRegexp(t, "The result|The lesson", l.review())
+	assert.NotRegexp(t, "the result|ring does not", l.review())
 }
 
 func TestAPersonalQuestionKeepsItsOwnOrderOfChoices(t *testing.T) {
@@ -98,7 +98,7 @@ func TestAPersonalQuestionKeepsItsOwnOrderOfChoices(t *testing.T) {
 
 	moved := personal.Predict.Choices[at]
 	l.answer(personal.ID, exercise.Evidence{Answer: moved.Key, Seed: seed})
-	assert.Contains(t, l.review(), "You predicted: "+moved.Text)
+	assert.Contains(t, l.review(), "You predicted *"+moved.Text)
 }
 
 func TestOnlyTheFirstViewingOfARecordingCounts(t *testing.T) {
@@ -108,16 +108,18 @@ func TestOnlyTheFirstViewingOfARecordingCounts(t *testing.T) {
 	l.predict("44")
 
 	assert.Contains(t, l.review(), "You made 1 prediction, and missed 1.")
-	assert.Contains(t, l.review(), "You predicted: 10 %")
+	assert.Contains(t, l.review(), "You predicted *10 %")
 }
 
 func TestTheLearnersOwnTableReplacesTheRecordedOne(t *testing.T) {
 	l := newLearner(t)
-	assert.Regexp(t, `kill a shard \(recorded\)\s+\S+\s+failed requests.*empty reads\na fixed ring +▇+ \d+`,
-		l.review())
+	tables := func() string { return Tables(t.Context(), []*labs.Lab{l.lab}) }
+	assert.Regexp(t, `kill redis-2 \(recorded\)\s+\S+\s+failed requests.*empty reads\na fixed ring +▇+ \d+`,
+		tables())
 
 	price := &card.Price{Gain: "failed requests", Name: "empty reads", Text: "21 %"}
-	KeepTable(l.lab.Slug, "dead-shard", card.Table{{Label: "your solution", Text: "3", Price: price, Remark: "better"}})
-	assert.Regexp(t, `(?s)kill a shard \(your trials\).*your solution +3 +21 % +better`, l.review())
-	assert.NotContains(t, l.review(), "kill a shard (recorded)")
+	KeepTable(l.lab.Slug, "lose-redis-2", card.Table{{Label: "your solution", Text: "3", Price: price,
+		Remark: "better"}})
+	assert.Regexp(t, `(?s)kill redis-2 \(your trials\).*your solution +3 +21 % +better`, tables())
+	assert.NotContains(t, tables(), "kill redis-2 (recorded)")
 }

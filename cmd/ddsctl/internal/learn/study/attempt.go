@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
+	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
 // Grade is the result of an attempt, with the evidence that it is based on. The evidence is zero if the attempt was
@@ -193,7 +194,21 @@ func Hint(ctx context.Context, con *console.Console, l *Lab, ex format.Exercise)
 	if err := con.Markdown(text + FilesNote(l.Lab, text)); err != nil {
 		return err
 	}
-	con.Say("hint %d of %d%s", number, len(ex.Hints), paidWords(state))
+
+	warning := ""
+	if cost := nextHintCost(ex, state); cost > 0 {
+		warning = "; the next one costs " + console.Count(cost, "point")
+	}
+	con.Say("hint %d of %d%s%s", number, len(ex.Hints), paidWords(state), warning)
 	l.Sheet().Submit(ctx, con, false)
 	return nil
+}
+
+// nextHintCost returns the points that the learner would pay for another hint.
+func nextHintCost(ex format.Exercise, state progress.Exercise) int {
+	isSettled := state.Passed != nil || state.Revealed != nil
+	if isSettled || state.Hints >= len(ex.Hints) {
+		return 0
+	}
+	return ex.Hints[state.Hints].Cost
 }

@@ -165,21 +165,21 @@ func TestAQuestionThatThisMachineCannotMeasureStaysOpenAndLocksNothing(t *testin
 		next.Needs = []string{ex.ID}
 		f := fakelab.New(t, ex, next)
 		f.Prints = func() string { return "90" }
-		tutor := graderOf(f)
-		grade, err := tutor.Grade(t.Context(), ex, "90")
+		grader := graderOf(f)
+		grade, err := grader.Grade(t.Context(), ex, "90")
 		require.NoError(t, err)
 		require.False(t, grade.Passed())
 		require.Regexp(t, `(?s)this machine has measured something else.*costs no points.*n goes on`, f.Shown.String())
 		require.NotRegexp(t, "✗|216", f.Shown.String())
-		require.True(t, tutor.Undecided(ex))
+		require.True(t, grader.Undecided(ex))
 		require.Empty(t, f.ProgressIn(t, ex).Attempts)
-		l, err := tutor.Exercises(t.Context())
+		l, err := grader.Exercises(t.Context())
 		require.NoError(t, err)
 		require.NoError(t, l.requireUnlocked(next))
 
 		f.Prints = func() string { return "216" }
-		grade, err = tutor.Grade(t.Context(), ex, "216")
+		grade, err = grader.Grade(t.Context(), ex, "216")
 		require.NoError(t, err)
-		require.False(t, grade.Passed() || tutor.Undecided(ex), "the prediction was 90")
+		require.False(t, grade.Passed() || grader.Undecided(ex), "the prediction was 90")
 	})
 }

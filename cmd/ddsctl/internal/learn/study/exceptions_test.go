@@ -45,13 +45,13 @@ func TestAnExceptionShowsItsLineWithinSeconds(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			synctest.Test(t, func(t *testing.T) {
-				f, tutor, ex, own := atTask(t, "faas-2fa", "once", "functions")
+				f, grader, ex, own := atTask(t, "faas-2fa", "once", "functions")
 				ex.Edit.Checks[0].Within = workload.Duration(time.Minute)
 				f.Crashes, f.Startup, f.StartErr = c.crashes, c.startup, c.startErr
 				f.Log[1] = belowOwnLine("send_code.py", "random.randrange(0)", exception)
 				passed := make(chan bool, 1)
 
-				go func() { passed <- tries(t, tutor, ex, "") }()
+				go func() { passed <- tries(t, grader, ex, "") }()
 				time.Sleep(5 * time.Second)
 				synctest.Wait()
 

@@ -17,7 +17,7 @@ const misspeltName = "NameError: name 'valeu' is not defined"
 
 // atCounterTask returns a learner whose check runs tally.py, takes some time, and fails with a report.
 func atCounterTask(t *testing.T, takes time.Duration, report string) (*fakelab.Lab, *Grader, format.Exercise) {
-	f, tutor, ex, _ := atTask(t, "concurrent-updates", "lose-nothing", "tally-1")
+	f, grader, ex, _ := atTask(t, "concurrent-updates", "lose-nothing", "tally-1")
 	ex.Edit.Checks[0].Command = &format.Command{Node: "tally-1", Run: []string{"python3", "/app/check.py", "rivals"}}
 	f.Prints = func() string {
 		if !strings.Contains(f.Calls[len(f.Calls)-1], "check.py") {
@@ -27,17 +27,17 @@ func atCounterTask(t *testing.T, takes time.Duration, report string) (*fakelab.L
 		return report
 	}
 	f.Exit = 1
-	return f, tutor, ex
+	return f, grader, ex
 }
 
 func TestAnExceptionIsReportedOnceAndHasOneOutcome(t *testing.T) {
 	for _, takes := range []time.Duration{0, logInterval, 3 * logInterval} {
 		t.Chdir(t.TempDir())
 		synctest.Test(t, func(t *testing.T) {
-			f, tutor, ex := atCounterTask(t, takes, "tally.py, line 14: "+misspeltName)
+			f, grader, ex := atCounterTask(t, takes, "tally.py, line 14: "+misspeltName)
 			f.Log[1] = belowOwnLine("/app/tally.py", "write(name, valeu)", misspeltName)
 
-			require.False(t, tries(t, tutor, ex, ""))
+			require.False(t, tries(t, grader, ex, ""))
 
 			shown := f.Shown.String()
 			require.Equal(t, 1, strings.Count(shown, misspeltName), shown)
@@ -50,10 +50,10 @@ func TestAnExceptionIsReportedOnceAndHasOneOutcome(t *testing.T) {
 func TestAnExceptionThatOnlyTheLogHasIsReportedOnce(t *testing.T) {
 	t.Chdir(t.TempDir())
 	synctest.Test(t, func(t *testing.T) {
-		f, tutor, ex := atCounterTask(t, 3*logInterval, "the counter is 45")
+		f, grader, ex := atCounterTask(t, 3*logInterval, "the counter is 45")
 		f.Log[1] = belowOwnLine("/app/tally.py", "write(name, valeu)", misspeltName)
 
-		require.False(t, tries(t, tutor, ex, ""))
+		require.False(t, tries(t, grader, ex, ""))
 
 		require.Equal(t, 1, strings.Count(f.Shown.String(), "tally.py:14: "+misspeltName), f.Shown.String())
 	})
@@ -62,9 +62,9 @@ func TestAnExceptionThatOnlyTheLogHasIsReportedOnce(t *testing.T) {
 func TestAFindingHasTheLastPrintsAndTheCommandThatRepeatsIt(t *testing.T) {
 	t.Chdir(t.TempDir())
 	synctest.Test(t, func(t *testing.T) {
-		f, tutor, ex := atCounterTask(t, 0, "the counter is 45\nthe program printed:\n1\n2\n3\n4\n5\n6\n7")
+		f, grader, ex := atCounterTask(t, 0, "the counter is 45\nthe program printed:\n1\n2\n3\n4\n5\n6\n7")
 
-		require.False(t, tries(t, tutor, ex, ""))
+		require.False(t, tries(t, grader, ex, ""))
 
 		require.Contains(t, strings.Join(strings.Fields(f.Shown.String()), " "),
 			"found: the counter is 45 the program printed: ... 3 4 5 6 7 "+
@@ -75,11 +75,11 @@ func TestAFindingHasTheLastPrintsAndTheCommandThatRepeatsIt(t *testing.T) {
 func TestACrashIsReportedWithThePrintsBeforeIt(t *testing.T) {
 	t.Chdir(t.TempDir())
 	synctest.Test(t, func(t *testing.T) {
-		f, tutor, ex, own := atTask(t, "queue-autoscaling", "zero", "scaler")
+		f, grader, ex, own := atTask(t, "queue-autoscaling", "zero", "scaler")
 		f.Crashes, f.StartErr = true, &ready.ExitError{Service: "scaler"}
 		f.Log[1] = "waiting is 0\n" + belowOwnLine("/app/scaler.py", "return valeu", misspeltName)
 
-		require.False(t, tries(t, tutor, ex, ""))
+		require.False(t, tries(t, grader, ex, ""))
 
 		require.Contains(t, strings.Join(strings.Fields(f.Shown.String()), " "),
 			own+":14: "+misspeltName+" the program printed: waiting is 0 nothing was checked")

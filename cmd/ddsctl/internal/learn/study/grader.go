@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/member"
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
@@ -21,6 +22,7 @@ type Grader struct {
 	open         map[string]bool   // the exercises whose last attempt has had no verdict
 	anticipation *anticipation     // nil unless a question is shown
 	copy         *taskCopy         // of the latest task with files, or nil
+	warnedOf     string            // the exercise whose next hint is known to cost points, if it does
 }
 
 // NewGrader returns a Grader for the running lab with the given name.
@@ -163,6 +165,14 @@ func (g *Grader) Hint(ctx context.Context, ex format.Exercise) error {
 	if err != nil {
 		return err
 	}
+
+	if cost := nextHintCost(ex, l.Done.Of(ex.ID)); cost > 0 && g.warnedOf != ex.ID {
+		g.warnedOf = ex.ID
+		g.env.Say("the next hint costs %s: enter h again to take it", console.Count(cost, "point"))
+		return nil
+	}
+	g.warnedOf = ex.ID // each hint ends with the cost of the next one
+
 	err = Hint(ctx, g.env.Console, l, ex)
 	if errors.Is(err, progress.ErrNoHint) {
 		g.env.Say("%v; s shows the explanation", progress.ErrNoHint)

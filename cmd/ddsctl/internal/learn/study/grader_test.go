@@ -12,9 +12,9 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
-func tries(t *testing.T, tutor *Grader, ex format.Exercise, answer string) bool {
+func tries(t *testing.T, grader *Grader, ex format.Exercise, answer string) bool {
 	t.Helper()
-	grade, err := tutor.Grade(t.Context(), ex, answer)
+	grade, err := grader.Grade(t.Context(), ex, answer)
 	require.NoError(t, err)
 	return grade.Passed()
 }
@@ -41,16 +41,17 @@ func TestWrongAnswersAndHintsCostPointsButALineWithoutANumberDoesNot(t *testing.
 		ex := fakelab.CountQuestion()
 		f := fakelab.New(t, ex)
 		f.Prints = func() string { return "216" }
-		tutor := graderOf(f)
-		require.False(t, tries(t, tutor, ex, "many"))
+		grader := graderOf(f)
+		require.False(t, tries(t, grader, ex, "many"))
 		require.Empty(t, f.Calls, "it must not change the lab either")
-		require.False(t, tries(t, tutor, ex, "20"))
+		require.False(t, tries(t, grader, ex, "20"))
 		require.Contains(t, f.Shown.String(), "your next answer can earn 2 of 4 points")
 		require.NotContains(t, f.Shown.String(), "216")
-		require.NoError(t, tutor.Hint(t.Context(), ex))
-		require.NoError(t, tutor.Hint(t.Context(), ex))
-		require.Regexp(t, `(?s)above 100.*no more hints`, f.Shown.String())
-		require.True(t, tries(t, tutor, ex, "216"))
+		for range 3 {
+			require.NoError(t, grader.Hint(t.Context(), ex))
+		}
+		require.Regexp(t, `(?s)the next hint costs 1 point: enter h again.*above 100.*no more hints`, f.Shown.String())
+		require.True(t, tries(t, grader, ex, "216"))
 		require.InDelta(t, 1, f.ProgressIn(t, ex).Best, 0)
 	})
 }
@@ -66,11 +67,11 @@ func TestAnInterruptionDoesNotWithdrawAPrediction(t *testing.T) {
 				interrupt()
 				return "216"
 			}
-			tutor := graderOf(f)
+			grader := graderOf(f)
 			if inLesson {
-				defer tutor.Anticipate(ctx, ex)()
+				defer grader.Anticipate(ctx, ex)()
 			}
-			_, err := tutor.Grade(ctx, ex, "20")
+			_, err := grader.Grade(ctx, ex, "20")
 			require.ErrorIs(t, err, context.Canceled)
 			require.Empty(t, f.ProgressIn(t, ex).Attempts)
 
@@ -88,7 +89,7 @@ func TestSkippingAQuestionShowsTheMeasurementAndUnlocksTheNextExercise(t *testin
 		task.Needs = []string{question.ID}
 		f := fakelab.New(t, question, task)
 		f.Prints = func() string { return "216" }
-		tutor := graderOf(f)
+		grader := graderOf(f)
 		outside := func() error {
 			l, err := openExercises(t.Context(), f.Env(), f.Files.Slug)
 			require.NoError(t, err)
@@ -96,10 +97,10 @@ func TestSkippingAQuestionShowsTheMeasurementAndUnlocksTheNextExercise(t *testin
 			return err
 		}
 		require.ErrorContains(t, outside(), "ping is locked until you pass count")
-		require.False(t, tries(t, tutor, question, "20"))
-		require.NoError(t, tutor.Reveal(t.Context(), question))
+		require.False(t, tries(t, grader, question, "20"))
+		require.NoError(t, grader.Reveal(t.Context(), question))
 		require.Contains(t, f.Shown.String(), "the lab measured 216")
-		require.True(t, tries(t, tutor, question, "216"))
+		require.True(t, tries(t, grader, question, "216"))
 		require.Zero(t, f.ProgressIn(t, question).Best)
 		f.Prints = func() string { return "PONG" }
 		require.NoError(t, outside())
@@ -112,13 +113,13 @@ func TestATaskIsCheckedInTheLabAsTheLearnerHasLeftIt(t *testing.T) {
 		ex := fakelab.PingTask()
 		f := fakelab.New(t, ex)
 		f.Variant = "eject"
-		tutor := graderOf(f)
-		require.NoError(t, tutor.Prepare(t.Context(), ex))
+		grader := graderOf(f)
+		require.NoError(t, grader.Prepare(t.Context(), ex))
 		require.Empty(t, f.Variant, "it starts with the original lab")
 		f.Calls = nil
-		require.False(t, tries(t, tutor, ex, ""))
+		require.False(t, tries(t, grader, ex, ""))
 		f.Prints = func() string { return "PONG" }
-		require.True(t, tries(t, tutor, ex, ""))
+		require.True(t, tries(t, grader, ex, ""))
 		require.NotContains(t, f.Calls, "up")
 		require.InDelta(t, 2, f.ProgressIn(t, ex).Best, 0, "a check that fails costs nothing")
 	})
@@ -130,14 +131,28 @@ func TestTheLabIsRestoredWhileTheLearnerReadsAQuestion(t *testing.T) {
 		f := fakelab.New(t, ex)
 		f.Variant = "eject"
 		f.Prints = func() string { return "216" }
-		tutor := graderOf(f)
-		stop := tutor.Anticipate(t.Context(), ex)
+		grader := graderOf(f)
+		stop := grader.Anticipate(t.Context(), ex)
 		defer stop()
-		<-tutor.anticipation.restored
+		<-grader.anticipation.restored
 		require.Empty(t, f.Variant)
-		require.True(t, tries(t, tutor, ex, "216"))
+		require.True(t, tries(t, grader, ex, "216"))
 		require.Equal(t, []string{"up", "count"}, f.Calls)
 	})
 }
 
 func graderOf(f *fakelab.Lab) *Grader { return NewGrader(f.Env(), f.Files.Slug) }
+
+func TestTheCostOfAHintIsKnownBeforeItIsCharged(t *testing.T) {
+	ex := fakelab.PingTask()
+	ex.Hints = []format.Hint{{Text: "free"}, {Text: "dear", Cost: 1}}
+	f := fakelab.New(t, ex)
+	require.NoError(t, graderOf(f).Hint(t.Context(), ex))
+	require.Contains(t, f.Shown.String(), "hint 1 of 2; the next one costs 1 point")
+
+	nextSitting := graderOf(f)
+	require.NoError(t, nextSitting.Hint(t.Context(), ex))
+	require.Zero(t, f.ProgressIn(t, ex).Paid)
+	require.NoError(t, nextSitting.Hint(t.Context(), ex))
+	require.Equal(t, 1, f.ProgressIn(t, ex).Paid)
+}

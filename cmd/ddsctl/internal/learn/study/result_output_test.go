@@ -22,12 +22,12 @@ func TestAForgottenTopicShowsTheCountsAndTheSplittersWarning(t *testing.T) {
 	for _, changed := range []bool{true, false} {
 		t.Chdir(t.TempDir())
 		synctest.Test(t, func(t *testing.T) {
-			f, tutor, ex, _ := atTask(t, "event-patterns", "a-topic-for-asia", "splitter")
+			f, grader, ex, _ := atTask(t, "event-patterns", "a-topic-for-asia", "splitter")
 			f.Reconfigures, f.Exit = changed, 1
 			f.Prints = func() string { return "error: some records are missing, duplicated or unexpected\n" + counts }
 			f.Log = [2]string{usual, strings.Repeat(usual+warning, minRepeated)}
 
-			require.False(t, tries(t, tutor, ex, ""))
+			require.False(t, tries(t, grader, ex, ""))
 
 			shown := f.Shown.String()
 			assert.Contains(t, shown, counts)

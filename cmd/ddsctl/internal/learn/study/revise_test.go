@@ -30,11 +30,11 @@ func atTask(t *testing.T, slug, id, service string) (*fakelab.Lab, *Grader, form
 	require.NoError(t, err)
 	ex.Needs, ex.Edit.Checks = nil, fakelab.PingTask().Do.Checks
 	f.Files.Format.Exercises, f.Service = []format.Exercise{ex}, service
-	tutor := graderOf(f)
-	own := filepath.Join(tutor.Copy(t.Context(), ex).Dir, ex.Edit.Files[0])
+	grader := graderOf(f)
+	own := filepath.Join(grader.Copy(t.Context(), ex).Dir, ex.Edit.Files[0])
 	fakelab.Replace(t, filepath.Dir(own), labs.Replacement{File: ex.Edit.Files[0], New: "# mine\n"})
-	tutor.copy.taken = ""
-	return f, tutor, ex, own
+	grader.copy.taken = ""
+	return f, grader, ex, own
 }
 
 // traceback returns the log of a host whose function has ended with an exception.
@@ -49,12 +49,12 @@ func traceback(file, source, exception string) (log string) {
 func TestAMisspeltNameEndsTheChecks(t *testing.T) {
 	t.Chdir(t.TempDir())
 	synctest.Test(t, func(t *testing.T) {
-		f, tutor, ex, own := atTask(t, "faas-2fa", "once", "functions")
+		f, grader, ex, own := atTask(t, "faas-2fa", "once", "functions")
 		ex.Edit.Checks[0].Within = workload.Duration(time.Minute)
-		inside := tutor.copy.editedFiles(ex)[0].Inside
+		inside := grader.copy.editedFiles(ex)[0].Inside
 		f.Log[1] = traceback(inside, `call(reqest["id"])`, "NameError: name 'reqest' is not defined")
 		began := time.Now()
-		require.False(t, tries(t, tutor, ex, ""))
+		require.False(t, tries(t, grader, ex, ""))
 		require.Contains(t, f.Shown.String(), own+":14: NameError: name 'reqest'")
 		require.Less(t, time.Since(began), ex.Edit.Checks[0].Within.Std()/2)
 		require.Empty(t, f.ProgressIn(t, ex).Attempts)
@@ -64,11 +64,11 @@ func TestAMisspeltNameEndsTheChecks(t *testing.T) {
 func TestTheLogsAreWatchedOverOneConnection(t *testing.T) {
 	t.Chdir(t.TempDir())
 	synctest.Test(t, func(t *testing.T) {
-		f, tutor, ex, _ := atTask(t, "faas-2fa", "once", "functions")
+		f, grader, ex, _ := atTask(t, "faas-2fa", "once", "functions")
 		before := f.Connections.Load()
 		ctx, cancel := context.WithTimeout(t.Context(), 10*logInterval)
 		defer cancel()
-		require.Nil(t, tutor.awaitSlip(ctx, tutor.copy, ex))
+		require.Nil(t, grader.awaitSlip(ctx, grader.copy, ex))
 		require.Equal(t, before+1, f.Connections.Load())
 	})
 }
@@ -82,10 +82,10 @@ func TestAFailedTaskBeginsWithWhatIsNewInTheLog(t *testing.T) {
 	}
 	t.Chdir(t.TempDir())
 	synctest.Test(t, func(t *testing.T) {
-		f, tutor, ex, _ := atTask(t, "replicated-service", "probe", "balancer")
+		f, grader, ex, _ := atTask(t, "replicated-service", "probe", "balancer")
 		provoked := traceback("/etc/haproxy/haproxy.cfg", "raise OSError()", "OSError: the gateway returned 502")
 		f.Log = [2]string{down("503"), down("503") + provoked + down("404")}
-		require.False(t, tries(t, tutor, ex, ""))
+		require.False(t, tries(t, grader, ex, ""))
 		require.Regexp(t, `new in the log of balancer: Server .* code: 404\n\S+  Add a readiness`, f.Shown.String())
 		require.NotRegexp(t, `50[23]`, f.Shown.String())
 	})
@@ -93,14 +93,14 @@ func TestAFailedTaskBeginsWithWhatIsNewInTheLog(t *testing.T) {
 
 func TestAFileIsComparedWithOursAndRestored(t *testing.T) {
 	t.Chdir(t.TempDir())
-	f, tutor, ex, own := atTask(t, "sharded-redis", "eject", "twemproxy")
+	f, grader, ex, own := atTask(t, "sharded-redis", "eject", "twemproxy")
 	const difference = `(?s)- +auto_eject_hosts: false.*\+ +auto_eject_hosts: true.*-# mine`
-	require.Regexp(t, difference, tutor.Solution(t.Context(), ex))
+	require.Regexp(t, difference, grader.Solution(t.Context(), ex))
 
-	tutor.RestoreFile(t.Context(), ex, "compose.yaml")
+	grader.RestoreFile(t.Context(), ex, "compose.yaml")
 	require.Contains(t, f.Shown.String(), "`u twemproxy.yml`")
 	for range 2 {
-		tutor.RestoreFile(t.Context(), ex, "")
+		grader.RestoreFile(t.Context(), ex, "")
 	}
 	given, err := f.Files.File(ex.Edit.Files[0])
 	require.NoError(t, err)
@@ -132,19 +132,19 @@ func TestAFolderTellsFilesWithTheSameNameApart(t *testing.T) {
 func TestARestoredFileIsAppliedWithoutACheck(t *testing.T) {
 	t.Chdir(t.TempDir())
 	synctest.Test(t, func(t *testing.T) {
-		f, tutor, ex, _ := atTask(t, "sharded-redis", "eject", "twemproxy")
-		tutor.RestoreFile(t.Context(), ex, "")
-		require.False(t, tries(t, tutor, ex, ""))
+		f, grader, ex, _ := atTask(t, "sharded-redis", "eject", "twemproxy")
+		grader.RestoreFile(t.Context(), ex, "")
+		require.False(t, tries(t, grader, ex, ""))
 		require.Contains(t, f.Calls, "apply")
 		require.NotContains(t, f.Shown.String(), ex.Title)
-		require.False(t, tries(t, tutor, ex, ""))
+		require.False(t, tries(t, grader, ex, ""))
 		require.Contains(t, f.Shown.String(), ex.Title, "Enter still checks it")
 	})
 }
 
 func TestAProgramThatDoesNotStartIsQuotedFromTheCauseOn(t *testing.T) {
 	t.Chdir(t.TempDir())
-	_, tutor, ex, own := atTask(t, "sharded-redis", "eject", "twemproxy")
+	_, grader, ex, own := atTask(t, "sharded-redis", "eject", "twemproxy")
 	typo := labs.Replacement{File: ex.Edit.Files[0], Old: "auto_eject_hosts: false", New: "auto_eject_hosts: ture"}
 	fakelab.Replace(t, filepath.Dir(own), typo)
 	exited := &ready.ExitError{Service: "twemproxy", Log: []string{
@@ -152,7 +152,7 @@ func TestAProgramThatDoesNotStartIsQuotedFromTheCauseOn(t *testing.T) {
 		`nc_conf.c:529 conf: directive "auto_eject_hosts" is not "true" or "false"`,
 		"nutcracker: configuration file '/etc/twemproxy/twemproxy.yml' syntax is invalid",
 	}}
-	words := slip.EditedWords(t.Context(), tutor.copy.lab.Lab, tutor.copy.files.Dir, ex.Edit.Files)
-	err := slip.Explain(exited, tutor.copy.editedFiles(ex), words...)
+	words := slip.EditedWords(t.Context(), grader.copy.lab.Lab, grader.copy.files.Dir, ex.Edit.Files)
+	err := slip.Explain(exited, grader.copy.editedFiles(ex), words...)
 	require.ErrorContains(t, err, "with your change:\n"+exited.Log[1])
 }

@@ -26,9 +26,9 @@ func TestAPassedTaskHasItsOwnFilesAsSourceAndSaysSoBefore(t *testing.T) {
 		student.ByHand = true
 		require.NoError(t, student.Save(member.File()))
 
-		tutor := graderOf(f)
-		dir := tutor.Copy(t.Context(), ex).Dir
-		require.NoError(t, tutor.Prepare(t.Context(), ex))
+		grader := graderOf(f)
+		dir := grader.Copy(t.Context(), ex).Dir
+		require.NoError(t, grader.Prepare(t.Context(), ex))
 		require.Contains(t, f.Shown.String(), "Autumn gets your twemproxy.yml, and no other file")
 
 		given, err := f.Files.File("twemproxy.yml")
@@ -37,10 +37,10 @@ func TestAPassedTaskHasItsOwnFilesAsSourceAndSaysSoBefore(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "twemproxy.yml"), []byte(edited), 0o600))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "notes.txt"), []byte("private"), 0o600))
 		f.Prints = func() string { return "no" }
-		require.False(t, tries(t, tutor, ex, ""), f.Shown.String())
+		require.False(t, tries(t, grader, ex, ""), f.Shown.String())
 		require.Len(t, member.LastAttempts(student, nil), 1)
 		f.Prints = func() string { return "PONG" }
-		require.True(t, tries(t, tutor, ex, ""), f.Shown.String())
+		require.True(t, tries(t, grader, ex, ""), f.Shown.String())
 		require.Empty(t, member.LastAttempts(student, nil), "the pass replaces it")
 
 		evidence, err := score.For(f.Files.Slug, "").Evidence(ex.ID)

@@ -19,12 +19,13 @@ import (
 
 // taskCopy is the learner's copy during a task with files.
 type taskCopy struct {
-	task     string // the ID of the exercise
-	lab      *Lab   // as it was when the task began
-	files    workbench.Files
-	saved    chan struct{}
-	taken    string // the version of the files that was applied last
-	restored string // their version after the learner has restored one, until that is applied
+	task      string // the ID of the exercise
+	lab       *Lab   // as it was when the task began
+	files     workbench.Files
+	saved     chan struct{}
+	taken     string // the version of the files that was applied last
+	announced string // the version whose save the learner has been told about
+	restored  string // their version after the learner has restored one, until that is applied
 
 	changed time.Time   // when that version was new, or zero
 	usual   []complaint // of the nodes before they ran the learner's files for this task
@@ -93,13 +94,15 @@ func (g *Grader) apply(ctx context.Context, b *taskCopy, ex format.Exercise) boo
 	default:
 	}
 	if version := b.files.Version(); version != b.taken {
-		g.announceSave()
+		g.announceSave(b, version)
 		if b.changed.IsZero() {
 			g.noteUsual(ctx, b, ex)
 		}
 		b.taken, b.changed, b.told = version, time.Now(), nil
 	}
+	stop := b.whenSaved(ctx, func() { g.env.Say("saved again: this change follows when the lab has the previous one") })
 	err := g.start(ctx, b, ex)
+	stop()
 	if err != nil && ctx.Err() == nil {
 		g.reportSlip(ctx, err)
 		_ = b.lab.Sheet().KeepSource(ex, b.files.SourceOf(ex.Edit.Files)) // the next check reports an error
@@ -161,16 +164,6 @@ func (g *Grader) parse(ctx context.Context, programs []slip.Program) (unparsed [
 	return slip.Parse(ctx, lab, programs)
 }
 
-// announceSave separates what follows from the results for the previous files.
-func (g *Grader) announceSave() {
-	const text = "saved: applying your change"
-	if page, ok := g.env.Page.(interface{ Interject(line string) }); ok {
-		page.Interject(text)
-		return
-	}
-	g.env.Say("\n%s", text)
-}
-
 // attemptCopy applies the copy and checks it. A save during the checks starts both again. It never interrupts the
 // update of the lab, which would leave nodes missing.
 func (g *Grader) attemptCopy(ctx context.Context, b *taskCopy, ex format.Exercise) (Grade, error) {
@@ -185,7 +178,9 @@ func (g *Grader) attemptCopy(ctx context.Context, b *taskCopy, ex format.Exercis
 		var again bool
 		var mistake *complaint
 		watching.Go(func() {
-			again = b.awaitChange(checking)
+			if again = b.awaitChange(checking); again {
+				g.AcknowledgeSave(ex) // ending the checks can take seconds
+			}
 			stop()
 		})
 		watching.Go(func() {

@@ -65,10 +65,10 @@ func TestALessonCopiesALabOfTheClassAndFollowsItsChanges(t *testing.T) {
 	t.Chdir(t.TempDir())
 	f := fakelab.New(t)
 	ex := fromClass(t, f, "v1", "given")
-	tutor := graderOf(f)
-	made := tutor.Copy(t.Context(), ex)
+	grader := graderOf(f)
+	made := grader.Copy(t.Context(), ex)
 	require.NotNil(t, made, f.Shown.String())
-	require.Contains(t, tutor.copy.editedFiles(ex),
+	require.Contains(t, grader.copy.editedFiles(ex),
 		slip.File{Service: "app", Inside: "/app/a.py", Own: filepath.Join("my-saga", "a.py")})
 	for _, name := range ex.Edit.Files {
 		require.NoError(t, os.WriteFile(filepath.Join(made.Dir, name), []byte("mine"), 0o644))
@@ -92,11 +92,11 @@ func TestACopyIsAppliedBeforeItsChecksAndASaveStartsThemAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ex := editTask()
 		f := fakelab.New(t, ex)
-		tutor := graderOf(f)
-		dir := tutor.Copy(t.Context(), ex).Dir
+		grader := graderOf(f)
+		dir := grader.Copy(t.Context(), ex).Dir
 		broken := labs.Replacement{File: "compose.yaml", Old: "services:", New: "services: ["}
 		fakelab.Replace(t, dir, broken)
-		require.False(t, tries(t, tutor, ex, ""))
+		require.False(t, tries(t, grader, ex, ""))
 		require.Empty(t, f.Calls)
 		require.Regexp(t, `(?s)compose.yaml.*nothing was checked`, f.Shown.String())
 
@@ -107,7 +107,7 @@ func TestACopyIsAppliedBeforeItsChecksAndASaveStartsThemAgain(t *testing.T) {
 			time.Sleep(time.Second)
 			return "no"
 		}
-		require.True(t, tries(t, tutor, ex, ""))
+		require.True(t, tries(t, grader, ex, ""))
 		require.Equal(t, []string{"apply", "ping", "apply", "ping"}, f.Calls)
 		require.Len(t, f.ProgressIn(t, ex).Attempts, 1, "the check of the outdated files does not count")
 	})
@@ -122,12 +122,12 @@ func TestASyntaxErrorIsShownBeforeAnyNodeIsReplaced(t *testing.T) {
 		files, err := labs.Open(t.Context(), "faas-signup", labs.Options{})
 		require.NoError(t, err)
 		f.Files, files.Format.Exercises = files, []format.Exercise{ex}
-		tutor := graderOf(f)
-		own := filepath.Join(tutor.Copy(t.Context(), ex).Dir, "subscribe.py")
+		grader := graderOf(f)
+		own := filepath.Join(grader.Copy(t.Context(), ex).Dir, "subscribe.py")
 		require.NoError(t, os.WriteFile(own, []byte("post(timeout=5, {})"), 0o600))
 
 		f.Exit, f.Prints = 1, func() string { return "[stdin]:1: SyntaxError" }
-		require.False(t, tries(t, tutor, ex, ""))
+		require.False(t, tries(t, grader, ex, ""))
 		require.Contains(t, f.Shown.String(), own+":1: SyntaxError")
 		require.Len(t, f.Calls, 1)
 		require.Contains(t, f.Calls[0], "post(timeout=5, {})")
@@ -139,7 +139,7 @@ func TestASyntaxErrorIsShownBeforeAnyNodeIsReplaced(t *testing.T) {
 			}
 			return "the node is down"
 		}
-		require.False(t, tries(t, tutor, ex, ""))
+		require.False(t, tries(t, grader, ex, ""))
 		require.Contains(t, f.Shown.String(), own+":2: SyntaxError", "the new node parses it")
 	})
 }
@@ -168,5 +168,21 @@ func TestAWrongAnswerGetsItsSentenceAndARightOneItsExplanation(t *testing.T) {
 		}
 		require.True(t, tries(t, graderOf(f), choice, "b"))
 		require.Equal(t, []string{"Because."}, sentences())
+	})
+}
+
+func TestASaveIsAcknowledgedWhileThePreviousOneIsApplied(t *testing.T) {
+	t.Chdir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		f, grader, ex, own := atTask(t, "sharded-redis", "eject", "twemproxy")
+		f.Startup = time.Minute
+		go tries(t, grader, ex, "")
+		time.Sleep(10 * time.Second)
+
+		fakelab.Replace(t, filepath.Dir(own), labs.Replacement{File: "twemproxy.yml", New: "# more\n"})
+		time.Sleep(time.Second)
+		synctest.Wait()
+		require.Contains(t, f.Shown.String(), "saved again")
+		time.Sleep(time.Hour)
 	})
 }
