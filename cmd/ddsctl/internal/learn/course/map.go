@@ -232,7 +232,8 @@ func (m *courseMap) listsProject() bool { return m.opened == nil && m.project.of
 
 // projectRow returns the cells that name the final project, and that show its progress.
 func (m *courseMap) projectRow() (name, state string) {
-	if state = m.project.String(); m.project.done == 0 {
+	state = m.project.String()
+	if m.project.done == 0 {
 		state = "new"
 	}
 	return "final project: " + curriculum.FinalProject, state

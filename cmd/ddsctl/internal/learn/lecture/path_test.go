@@ -62,13 +62,14 @@ func TestTheRecordingsLeadFromTheReadmesFirstLessonToTheEndOfThePath(t *testing.
 	assert.Equal(t, "sharded-redis https-sidecar replicated-service hot-shard doc-search faas-2fa etcd-locks "+
 		"reduce-count retry-storm", strings.Join(order, " "))
 
-	text, err := review.Markdown(t.Context(), taken)
+	text, err := review.Surprises(taken)
 	require.NoError(t, err)
 	require.NotEmpty(t, missed)
 	for _, title := range missed {
-		assert.Regexp(t, regexp.QuoteMeta(title)+`\s+- You predicted: .+\n- The result: .+\n- The lesson: .+`, text)
+		assert.Regexp(t, regexp.QuoteMeta(title)+`.* You predicted .+, and the result was \*.+\*\. .+`, text)
 	}
+	tables := review.Tables(t.Context(), taken)
 	for _, slug := range order {
-		assert.Regexp(t, slug+`:\*\* .*\(recorded\)`, text, "each lab has a table")
+		assert.Regexp(t, slug+`:\*\* .*\(recorded\)`, tables, "each lab has a table")
 	}
 }
