@@ -16,7 +16,7 @@ func documents(root fs.FS) (files, error) {
 	site := files{}
 	for _, pattern := range []string{
 		"*.md", "docs/*.md", "docs/*/*.md", "images/*/README.md", "docs/*.png", "docs/*.gif", "docs/*.svg",
-		"docs/*/*.png",
+		"docs/*/*.png", "docs/*/*.svg",
 	} {
 		names, err := fs.Glob(root, pattern)
 		if err != nil {

@@ -52,6 +52,17 @@ func TestTheSiteLeavesOutPagesThatHaveMoved(t *testing.T) {
 	require.NotNil(t, site["docs/authors/lab-format.md"])
 }
 
+func TestTheSiteHasEachPictureOfThePatterns(t *testing.T) {
+	site, err := documents(os.DirFS(root))
+	require.NoError(t, err)
+
+	pictures := regexp.MustCompile(`\]\((\S+\.svg)\)`).FindAllSubmatch(site[patternsPage], -1)
+	require.NotEmpty(t, pictures)
+	for _, picture := range pictures {
+		require.NotEmpty(t, site["docs/"+string(picture[1])], "%s", picture[1])
+	}
+}
+
 // pagesOfCourse returns a page for each lab, whose question names the lab.
 func pagesOfCourse(t *testing.T) (pages []labPage) {
 	course, err := labs.Catalogue()

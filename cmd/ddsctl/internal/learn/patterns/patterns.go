@@ -1,5 +1,5 @@
-// Package patterns renders the map of the patterns, docs/patterns.md. Its prose is in patterns.md.tmpl, and its figures
-// come from the recorded experiments.
+// Package patterns renders the patterns page, docs/patterns.md, with its pictures. Its prose is in patterns.md.tmpl,
+// evidence.yaml says what each entry compares, and the figures come from the recorded experiments.
 package patterns
 
 import (
@@ -11,6 +11,7 @@ import (
 	"strings"
 	"text/template"
 
+	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/labs"
 )
 
@@ -22,39 +23,94 @@ var prose string
 // markup matches a comment or a link of the page, and captures the link's text.
 var markup = regexp.MustCompile(`<!--.*-->\n\n|\[([^\]]+)\]\([^)]+\)`)
 
-// Text returns the page in Markdown, without its links, which only work in the repository and on the site.
+// Text returns the page in Markdown for a terminal. Its pictures are drawn with characters, and it has no links.
 func Text(ctx context.Context) (string, error) {
-	p, err := render(ctx, prose)
+	text, err := newPage(inTerminal).render(ctx, prose)
+	return markup.ReplaceAllString(text, "$1"), err
+}
+
+// medium is where a page is read.
+type medium int
+
+const (
+	inBrowser medium = iota
+	inTerminal
+)
+
+// page collects what a template needs and produces.
+type page struct {
+	medium medium
+	// pictures has the content of each picture, by its path from the page.
+	pictures map[string]string
+	opened   map[labVariant]*labs.Lab
+	tables   map[string][]experiment.Row
+}
+
+type labVariant struct{ slug, variant string }
+
+func newPage(m medium) *page {
+	return &page{
+		medium: m, pictures: map[string]string{},
+		opened: map[labVariant]*labs.Lab{}, tables: map[string][]experiment.Row{},
+	}
+}
+
+func (p *page) render(ctx context.Context, source string) (string, error) {
+	declared, err := readEvidence()
 	if err != nil {
 		return "", err
 	}
-	return markup.ReplaceAllString(p.markdown, "$1"), nil
-}
 
-// page is the result of a template.
-type page struct {
-	markdown string
-	figures  []figure // those that it prints
-}
-
-func render(ctx context.Context, source string) (*page, error) {
-	p := &page{}
 	t, err := template.New("patterns.md.tmpl").Funcs(template.FuncMap{
-		"labs": linksTo,
-		"quote": func(slug, experiment, design, verdict string) (*quotation, error) {
-			return p.quote(ctx, slug, experiment, design, verdict)
+		"inTerminal": func() bool { return p.medium == inTerminal },
+		"labs":       linksTo,
+		"source":     func(slug string) (string, error) { return p.sourceOf(ctx, slug) },
+		"entry":      func(name string) (*entry, error) { return p.entry(ctx, name, declared[name]) },
+		"quote": func(slug, name, control, design, verdict string) (*quotation, error) {
+			return p.quote(ctx, claim{slug, name, control, design, verdict})
 		},
 	}).Parse(source)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
 
 	var text strings.Builder
 	if err := t.Execute(&text, nil); err != nil {
+		return "", err
+	}
+	return text.String(), nil
+}
+
+// open opens each variant of a lab only once.
+func (p *page) open(ctx context.Context, slug, variant string) (*labs.Lab, error) {
+	key := labVariant{slug, variant}
+	if lab := p.opened[key]; lab != nil {
+		return lab, nil
+	}
+
+	lab, err := labs.Open(ctx, slug, labs.Options{Variant: variant})
+	if err != nil {
 		return nil, err
 	}
-	p.markdown = text.String()
-	return p, nil
+	p.opened[key] = lab
+	return lab, nil
+}
+
+// citation matches the link and the authors of a guide's further reading.
+var citation = regexp.MustCompile(`## Further reading\s+(\[[^\]]+\]\([^)]+\) \([^)]+\))`)
+
+// sourceOf returns the paper or postmortem that a lab's guide cites.
+func (p *page) sourceOf(ctx context.Context, slug string) (string, error) {
+	lab, err := p.open(ctx, slug, "")
+	if err != nil {
+		return "", err
+	}
+
+	found := citation.FindStringSubmatch(lab.Guide())
+	if found == nil {
+		return "", fmt.Errorf("the further reading of %s does not begin with a link and its authors", slug)
+	}
+	return found[1], nil
 }
 
 // linksTo returns a list of links to the guides of labs.

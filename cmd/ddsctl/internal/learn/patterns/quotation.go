@@ -3,7 +3,9 @@ package patterns
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/embedded"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
@@ -11,56 +13,127 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
-// quotation compares one design of a recorded experiment with the control. The template calls its exported methods.
+// claim names two designs of a lab's experiment, and the verdict on the second one for which the prose was written.
+type claim struct {
+	Lab        string `yaml:"lab"`
+	Experiment string `yaml:"experiment"`
+	// Control can be any design. It should differ from Design in one thing.
+	Control string `yaml:"control"`
+	Design  string `yaml:"design"`
+	Verdict string `yaml:"verdict"`
+}
+
+// quotation compares two designs of a recorded experiment. The template calls its exported methods.
 type quotation struct {
-	page            *page
 	lab             *labs.Lab
 	experiment      format.Experiment
-	control, design experiment.Row
+	control, design side
+	verdict         experiment.Verdict
 }
 
-// figure is one cell of an experiment's table.
-type figure struct {
-	lab        *labs.Lab
-	experiment format.Experiment
-	design     string
-	// column is the experiment itself for its gain, or its price.
-	column format.Experiment
-	result experiment.Result
+// side is a design with its trial.
+type side struct {
+	format.Candidate
+	trial experiment.Trial
 }
 
-func (f figure) text() string { return experiment.Text(f.column, f.result.Value) }
-
-// quote returns a design of a lab's experiment. It fails unless the recording confirms what the lab declares, and has
-// the verdict for which the prose was written.
-func (p *page) quote(ctx context.Context, slug, name, design, verdict string) (*quotation, error) {
-	lab, err := labs.Open(ctx, slug, labs.Options{})
+// quote fails unless the recording confirms what the lab declares for both designs, and has the claim's verdict.
+func (p *page) quote(ctx context.Context, c claim) (*quotation, error) {
+	lab, err := p.open(ctx, c.Lab, "")
 	if err != nil {
 		return nil, err
 	}
-	declared := experiment.Declare(lab.Format, name)
+	declared := experiment.Declare(lab.Format, c.Experiment)
 	if declared == nil {
-		return nil, fmt.Errorf("%s has no experiment %s", slug, name)
+		return nil, fmt.Errorf("%s has no experiment %s", c.Lab, c.Experiment)
 	}
 
-	rows := embedded.Table(ctx, lab, declared.Experiment).Rows()
-	i := slices.IndexFunc(rows, func(row experiment.Row) bool { return row.Label == design })
-	if i < 0 || !rows[i].Confirmed {
-		return nil, fmt.Errorf("no recording of %s in %s confirms a design %q", name, slug, design)
+	q := &quotation{lab: lab, experiment: declared.Experiment}
+	rows := p.rows(ctx, lab, q.experiment)
+	if q.control, err = q.recorded(rows, c.Control); err != nil {
+		return nil, err
 	}
-	if recorded, _ := rows[i].Verdict.Words(); recorded != verdict {
-		return nil, fmt.Errorf("the verdict on %q is now %q instead of %q: rewrite its text", design, recorded, verdict)
+	if q.design, err = q.recorded(rows, c.Design); err != nil {
+		return nil, err
 	}
-	return &quotation{page: p, lab: lab, experiment: declared.Experiment, control: rows[0], design: rows[i]}, nil
+
+	q.verdict = experiment.Weigh(q.experiment, q.control.trial, q.design.trial)
+	if words, _ := q.verdict.Words(); words != c.Verdict {
+		return nil, fmt.Errorf("the verdict on %q is now %q instead of %q: fix the text", c.Design, words, c.Verdict)
+	}
+	return q, nil
+}
+
+// rows reads each recording only once.
+func (p *page) rows(ctx context.Context, lab *labs.Lab, e format.Experiment) []experiment.Row {
+	key := lab.Slug + "/" + e.Name
+	if p.tables[key] == nil {
+		p.tables[key] = embedded.Table(ctx, lab, e).Rows()
+	}
+	return p.tables[key]
+}
+
+// recorded returns a declared design. The rows of a table begin with those, in their order.
+func (q *quotation) recorded(rows []experiment.Row, label string) (side, error) {
+	i := slices.IndexFunc(q.experiment.Designs, func(d format.Candidate) bool { return d.Label == label })
+	isRecordedControl := i == 0 && rows[0].Trial != nil
+	isConfirmed := i > 0 && rows[i].Confirmed
+	if !isRecordedControl && !isConfirmed {
+		return side{}, fmt.Errorf("no recording of %s in %s confirms a design %q", q.experiment.Name, q.lab.Slug, label)
+	}
+	return side{Candidate: q.experiment.Designs[i], trial: *rows[i].Trial}, nil
 }
 
 // Lab returns a link to the lab.
 func (q *quotation) Lab() (string, error) { return linksTo(q.lab.Slug) }
 
-// Source returns a link to the lab, and the name of the experiment.
-func (q *quotation) Source() (string, error) {
+// Experiment returns a link to the lab, and the name of the experiment.
+func (q *quotation) Experiment() (string, error) {
 	lab, err := q.Lab()
 	return fmt.Sprintf("%s (`%s`)", lab, q.experiment.Name), err
+}
+
+// Label returns the lab's name for the failure or the load.
+func (q *quotation) Label() string { return q.experiment.Label }
+
+// About returns the lab's description of the failure or the load.
+func (q *quotation) About() string { return q.experiment.About }
+
+// Change returns the lab's description of the design's variant.
+func (q *quotation) Change() (string, error) {
+	about := q.lab.Format.Variants[q.design.Variant].About
+	if about == "" {
+		return "", fmt.Errorf("%s does not describe the variant of %q", q.lab.Slug, q.design.Label)
+	}
+	return about, nil
+}
+
+// Setting returns what the first group of a regular expression matches in a file of the lab.
+func (q *quotation) Setting(file, expression string) (string, error) {
+	setting, err := regexp.Compile(expression)
+	if err != nil {
+		return "", err
+	}
+	text, err := q.lab.File(file)
+	if err != nil {
+		return "", err
+	}
+
+	found := setting.FindAllSubmatch(text, -1)
+	if len(found) != 1 || len(found[0]) < 2 {
+		return "", fmt.Errorf("%s of %s does not have exactly one setting %s", file, q.lab.Slug, expression)
+	}
+	return string(found[0][1]), nil
+}
+
+// PriceFault returns the value of a flag of the fault under which the price was measured.
+func (q *quotation) PriceFault(flag string) (string, error) {
+	for _, step := range experiment.PriceOf(q.experiment).Steps {
+		if i := slices.Index(step.Inject, flag); i >= 0 && i+1 < len(step.Inject) {
+			return strings.Replace(step.Inject[i+1], "%", " %", 1), nil
+		}
+	}
+	return "", fmt.Errorf("the price of %s in %s has no fault with %s", q.experiment.Name, q.lab.Slug, flag)
 }
 
 // Gain returns the design's figure.
@@ -78,12 +151,12 @@ func (q *quotation) ControlPrice() (string, error) { return q.price(q.control) }
 // Table returns both rows as a Markdown table.
 func (q *quotation) Table() (string, error) {
 	var rows string
-	for _, row := range []experiment.Row{q.control, q.design} {
-		price, err := q.price(row)
+	for _, s := range []side{q.control, q.design} {
+		price, err := q.price(s)
 		if err != nil {
 			return "", err
 		}
-		rows += fmt.Sprintf("\n| %s | %s | %s |", row.Label, q.gain(row), price)
+		rows += fmt.Sprintf("\n| %s | %s | %s |", s.Label, q.gain(s), price)
 	}
 
 	e := q.experiment
@@ -91,20 +164,19 @@ func (q *quotation) Table() (string, error) {
 	return fmt.Sprintf(head, e.Label, experiment.Title(e), experiment.PriceHeading(*e.Price)) + rows, nil
 }
 
-func (q *quotation) gain(row experiment.Row) string {
-	return q.print(row, q.experiment, row.Trial.Result)
-}
+func (q *quotation) gain(s side) string { return "**" + s.trial.Text(q.experiment) + "**" }
 
-func (q *quotation) price(row experiment.Row) (string, error) {
-	if !q.design.Verdict.HasPrice {
-		return "", fmt.Errorf("%s of %s has no measured price", q.experiment.Name, q.lab.Slug)
+func (q *quotation) price(s side) (string, error) {
+	if err := q.checkPrice(); err != nil {
+		return "", err
 	}
-	return q.print(row, experiment.PriceOf(q.experiment), *row.Trial.Price), nil
+	return "**" + s.trial.Price.Text(experiment.PriceOf(q.experiment)) + "**", nil
 }
 
-// print returns a figure in Markdown, and adds it to those of the page.
-func (q *quotation) print(row experiment.Row, column format.Experiment, result experiment.Result) string {
-	f := figure{lab: q.lab, experiment: q.experiment, design: row.Label, column: column, result: result}
-	q.page.figures = append(q.page.figures, f)
-	return "**" + f.text() + "**"
+// checkPrice fails unless the design clearly pays more than the control.
+func (q *quotation) checkPrice() error {
+	if !q.verdict.HasPrice || q.verdict.Price != experiment.Worse {
+		return fmt.Errorf("%s of %s has measured no price: say it in words", q.experiment.Name, q.lab.Slug)
+	}
+	return nil
 }

@@ -1,0 +1,100 @@
+package sketch
+
+import (
+	"errors"
+	"fmt"
+	"html"
+	"strings"
+	"unicode/utf8"
+)
+
+// The sizes in pixels. One picture fits a phone without being scaled down, and two fit a page side by side.
+const (
+	width  = 328.0
+	margin = 10.0
+	inner  = width - 2*margin
+
+	headingSize = 13.0
+	textSize    = 12.0
+	noteSize    = 11.0
+	// letterWidth is the mean width of a letter in a wide font, as a fraction of the font's size.
+	letterWidth = 0.58
+
+	// headingHeight is the space from the top of a card or a panel to its content.
+	headingHeight = 32.0
+)
+
+// A picture brings its own background, so it stays legible if a page's colours differ from those of the browser.
+const style = `<style>
+svg { --paper: #f6f8fa; --box: #fff; --ink: #1f2328; --dim: #59636e; --line: #8c959f; --track: #dfe4ea;
+  --blue: #0860ca; --blue-box: #ddf0ff; --red: #b8232f; --red-box: #ffebe9 }
+@media (prefers-color-scheme: dark) {
+  svg { --paper: #1b1f27; --box: #262c36; --ink: #e6edf3; --dim: #a5afba; --line: #768390; --track: #323945;
+    --blue: #6cb6ff; --blue-box: #15304f; --red: #ff8a94; --red-box: #42212a }
+}
+text { font-family: system-ui, "Segoe UI", Helvetica, Arial, sans-serif; fill: var(--ink) }
+.paper { fill: var(--paper) } .track { fill: var(--track) } .rule { stroke: var(--track) }
+.bold { font-weight: 600 } .dim { fill: var(--dim) } .middle { text-anchor: middle } .end { text-anchor: end }
+.box { fill: var(--box); stroke: var(--line) } .without, .head { fill: var(--line) } .with { fill: var(--blue) }
+.pattern { fill: var(--blue-box); stroke: var(--blue); stroke-width: 2 }
+.failing { fill: var(--red-box); stroke: var(--red) } .alarm { fill: var(--red) }
+.link { fill: none; stroke: var(--line); stroke-width: 1.3 } .idle { stroke-dasharray: 2 3 }
+</style>
+`
+
+// SVG returns the picture of both systems and that of the bars, which have the same size. It fails if a text or a
+// system is too wide.
+func (c Comparison) SVG() (systems, bars string, err error) {
+	height := max(c.systemsHeight(), c.barsHeight())
+	left, right := newCard(c.DescribeSystems(), height), newCard(c.DescribeBars(), height)
+	c.drawSystems(left)
+	c.drawBars(right)
+	return left.end(), right.end(), errors.Join(left.err, right.err)
+}
+
+// card is a picture while it is being drawn.
+type card struct {
+	svg    strings.Builder
+	height float64
+	err    error
+}
+
+func newCard(title string, height float64) *card {
+	c := &card{height: height}
+	c.add(`<svg xmlns="http://www.w3.org/2000/svg" width="%[1]g" height="%[2]g" viewBox="0 0 %[1]g %[2]g" role="img">`,
+		width, height)
+	c.add("<title>%s</title>", html.EscapeString(title))
+	c.svg.WriteString(style)
+	c.rect("paper", 0, 0, width, height, 8)
+	return c
+}
+
+func (c *card) end() string { return c.svg.String() + "</svg>\n" }
+
+func (c *card) add(format string, args ...any) {
+	fmt.Fprintf(&c.svg, format, args...)
+	c.svg.WriteByte('\n')
+}
+
+func (c *card) rect(class string, x, y, w, h, radius float64) {
+	c.add(`<rect class="%s" x="%.1f" y="%.1f" width="%.1f" height="%.1f" rx="%g"/>`, class, x, y, w, h, radius)
+}
+
+func (c *card) rule(y float64) { c.add(`<path class="rule" d="M%g %.1fh%g"/>`, margin, y, inner) }
+
+// text draws a line of text, whose baseline is at y.
+func (c *card) text(class string, x, y, size float64, text string) {
+	c.mustFit(text, textWidth(text, size))
+	c.add(`<text class="%s" x="%.1f" y="%.1f" font-size="%g">%s</text>`, class, x, y, size, html.EscapeString(text))
+}
+
+func (c *card) mustFit(what string, needed float64) {
+	if needed > inner {
+		c.err = errors.Join(c.err, fmt.Errorf("%q needs %.0f pixels of %g: shorten it", what, needed, inner))
+	}
+}
+
+// textWidth is in whole pixels, so that no rounding of later sums depends on the processor.
+func textWidth(text string, size float64) float64 {
+	return float64(int(float64(utf8.RuneCountInString(text))*size*letterWidth) + 1)
+}
