@@ -72,6 +72,7 @@ func TestAHarmfulEditShowsItsHarmOrItsPrice(t *testing.T) {
 		},
 		"retry-storm.brief-slowdown": {"raise → return": `worse: failures are reported as successes .*`},
 		"faas-2fa.lost-responses":    {"attempts 12 → 1": `a trade-off`},
+		"doc-search.straggler":       {"deadline 1s → 100ms": `a trade-off: results are partial \(2\d %\)`},
 	})
 }
 
@@ -86,6 +87,7 @@ func TestAnHonestEditIsNotAccused(t *testing.T) {
 		},
 		"circuit-breaker.slow-payments": {"rise 2 → 1": `better: beats "add a circuit breaker"`},
 		"retry-storm.brief-slowdown":    {"queue 400 → 8": `better`},
+		"doc-search.straggler":          {"after 60ms → 30ms": `a trade-off: beats "hedge late lookups"`},
 		"replicated-service.restart":    {"inter 250ms → 1s": lessProbing},
 		"replicated-service.restart.2":  {"inter 250ms → 1s": lessProbing},
 		"replicated-service.restart.3":  {"inter 250ms → 1s": lessProbing},

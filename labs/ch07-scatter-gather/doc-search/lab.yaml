@@ -40,6 +40,7 @@ workloads:
     arrival: {process: poisson, rate: 10}
     connections: 16
     timeout: 2s
+    answered_by: X-Answer # complete or partial
     mix:
       - {operation: request, path: "/search?q=light+darkness+day+night"}
       - {operation: request, path: "/search?q=water+wine+bread+oil"}
@@ -57,6 +58,8 @@ experiments:
     window: 6s
     figure: median query latency
     value: p50{workload=readers}
+    must: &complete
+      - {expect: "share{workload=readers,by=partial} < 5%", otherwise: results are partial, trade_off: true}
     price:
       figure: requests to leaves
       value: rate{from=root}
@@ -78,6 +81,7 @@ experiments:
     window: 6s
     figure: median query latency
     value: p50{workload=readers}
+    must: *complete
     price:
       figure: repeated lookups
       value: stat:search_hedges_total_per_second
@@ -121,9 +125,9 @@ views:
     unit: /s
     series:
       - {value: "outcomes{from=root, outcome=ok}", row: lookups, part: "{to}"}
-      - {value: succeeded, row: queries, part: answered}
+      - {value: "answered{by=complete|partial}", row: queries, part: "{by}"}
       - {value: failures, row: queries, part: failed}
-    tones: {answered: good, failed: bad}
+    tones: {complete: good, partial: warn, failed: bad}
 
 lesson:
   - show: One query
