@@ -15,6 +15,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/implement"
+	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -88,6 +89,10 @@ func solvesAPythonTask(r resident) {
 	require.NoError(r.t, err)
 	require.NoError(r.t, os.WriteFile(filepath.Join(dir, "retry.py"), solution, 0o644))
 
+	store := progress.New(filepath.Join(r.home, ".local", "state", "ddsctl", "progress"), nil)
+	_, err = store.Attempt(lab, "afterwards", progress.Attempt{Passed: true}) // the question that unlocks the task
+	require.NoError(r.t, err)
+
 	r.t.Cleanup(func() { _ = r.command(context.Background(), "lab", "down", lab).Run() })
 	r.run("lab", "up", dir)
 	out, _ := r.run("exercise", "check", lab, "budget")
@@ -154,8 +159,9 @@ func cannotPassACommentAsAFix(r resident) {
 	text, code := r.compareWithHead(r.shop(filepath.Join(r.home, "shop")))
 
 	require.Equal(r.t, exit.Unmet, code)
-	require.Contains(r.t, text, "no clear difference")
-	require.Contains(r.t, text, " 0 the control", "it has the page, so no request fails")
+	require.Contains(r.t, text, "No clear difference")
+	require.Contains(r.t, text, "failed requests 0 0 slowest", "both sides have the page")
+	require.NotRegexp(r.t, `failed requests [1-9]`, text)
 	r.requireNoCopyLeft()
 }
 
