@@ -50,7 +50,7 @@ func TestAStudentSubmitsWithoutTheServerAndIsSeenOnce(t *testing.T) {
 	_, words, code := p.call(state, "class", "join", links.Join, "--name", "Ada")
 	require.Zero(t, code, words)
 	require.Contains(t, words, "joined Autumn as Ada")
-	require.Contains(t, words, "the files of each task that you pass")
+	require.Contains(t, words, "the files that you edit for each task")
 	_, words, code = p.call(state, "class", "join", links.Join, "--name", "Ada")
 	require.Equal(t, exit.Failed, code)
 	require.Contains(t, words, "you have already joined Autumn")
