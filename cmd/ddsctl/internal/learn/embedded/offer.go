@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io/fs"
+	"syscall"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
@@ -19,15 +21,24 @@ func CanReplace(con *console.Console, failure error, slug string) bool {
 const ForLiveLabs = "`ddsctl doctor` says what this machine needs for live labs."
 
 // Offer asks whether to play a lab's recording. If the user declines, it returns the failure, which explains how to get
-// an engine.
+// an engine. An engine that is there but does not work is reported first, because its user expects a live lab.
 func Offer(ctx context.Context, con *console.Console, failure error, slug string) error {
-	needed := "Docker"
-	if errors.Is(failure, engine.ErrPermission) {
-		needed = "access to Docker"
+	question := "Play the recording of " + slug + "?"
+	switch {
+	case errors.Is(failure, engine.ErrPermission):
+		question += " A live lab needs access to Docker."
+	case nothingListens(failure):
+		question += " A live lab needs Docker."
+	default:
+		failure = exit.Status(con.Report(ctx, failure))
 	}
 
-	if con.Propose(ctx, "Play the recording of "+slug+"? A live lab needs "+needed+".") {
+	if con.Propose(ctx, question) {
 		return nil
 	}
 	return cmp.Or(ctx.Err(), failure)
+}
+
+func nothingListens(failure error) bool {
+	return errors.Is(failure, fs.ErrNotExist) || errors.Is(failure, syscall.ECONNREFUSED)
 }
