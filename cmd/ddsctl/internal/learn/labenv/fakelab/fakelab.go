@@ -72,7 +72,9 @@ func New(t *testing.T, exercises ...format.Exercise) *Lab {
 }
 
 // Env returns an environment that runs this lab, and prints to Shown.
-func (f *Lab) Env() labenv.Env { return labenv.Env{console.New(nil, &f.Shown, &f.Shown), f} }
+func (f *Lab) Env() labenv.Env {
+	return labenv.Env{Console: console.New(nil, &f.Shown, &f.Shown), Runner: f}
+}
 
 // ProgressIn returns the learner's stored progress in an exercise.
 func (f *Lab) ProgressIn(t *testing.T, ex format.Exercise) progress.Exercise {
