@@ -22,7 +22,9 @@ func Of(m board.Mark) (all []Attempt) {
 	for _, a := range []*board.Attempt{m.Graded, m.Later} {
 		if a != nil {
 			isOverdue := m.Due != nil && a.Received.After(*m.Due)
-			all = append(all, Attempt{Attempt: *a, IsLater: len(all) > 0, IsGraded: a == m.Graded, isOverdue: isOverdue})
+			all = append(all, Attempt{
+				Attempt: *a, IsLater: len(all) > 0, IsGraded: a == m.Graded, isOverdue: isOverdue,
+			})
 		}
 	}
 	return all

@@ -1,6 +1,6 @@
 // Package reply describes what one user gets, and compares it with what users get from the healthy system. The body of
-// a response stays in the traffic client: a Reply has only its size, its numbers and hashes of its words, unless a Probe
-// asks for its text.
+// a response stays in the traffic client: a Reply has only its size, its numbers and hashes of its words, unless a
+// Probe asks for its text.
 package reply
 
 import (

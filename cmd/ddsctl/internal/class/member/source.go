@@ -23,7 +23,8 @@ func AnnounceWork(con *console.Console) {
 // AnnounceSource tells a student of a class that the instructor will get the program in a folder.
 func AnnounceSource(con *console.Console, dir string) {
 	if m, err := client.LoadMember(File()); err == nil {
-		con.Say("the source in %s is submitted to %s with each stage, passed or not, without hidden files", dir, m.Class)
+		con.Say("the source in %s is submitted to %s with each stage, passed or not, without hidden files",
+			dir, m.Class)
 	}
 }
 

@@ -27,9 +27,11 @@ type course struct {
 func newCourse(t *testing.T) course {
 	a := &author{lecturer: withoutClass(t), labs: t.TempDir(), file: filepath.Join(t.TempDir(), "class.ddsctl")}
 	a.addLab("lag")
-	a.edit("lab.yaml", "  - {id: later", "  - {id: own-writes, title: T, text: T, points: 2, edit: {files: [lab.yaml], "+
-		"checks: [{text: A, file: {path: lab.yaml, match: one}}, {text: B, file: {path: lab.yaml, match: two}}]}}\n"+
-		"  - {id: later")
+	a.edit("lab.yaml", "  - {id: later",
+		"  - {id: own-writes, title: T, text: T, points: 2, edit: {files: [lab.yaml], "+
+			"checks: [{text: A, file: {path: lab.yaml, match: one}}, "+
+			"{text: B, file: {path: lab.yaml, match: two}}]}}\n"+
+			"  - {id: later")
 	a.enrol(ada, bob, cy)
 	a.ok("assign", ownTask, "--name", "week-1", "--labs", a.labs, "--file", a.file)
 

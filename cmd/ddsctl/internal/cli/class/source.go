@@ -96,7 +96,9 @@ func classSource(ctx context.Context, con *console.Console, o classSourceOptions
 		students, none = []board.Row{row}, row.Name+" has submitted no source"
 	}
 
-	reader := sourceReader{con: con, client: c, labs: newTaughtLabs(ctx, c), diff: o.diff, tags: tagsOf(grades.Students)}
+	reader := sourceReader{
+		con: con, client: c, labs: newTaughtLabs(ctx, c), diff: o.diff, tags: tagsOf(grades.Students),
+	}
 	isNamed, err := reader.resolve(ctx, o.what, grades)
 	if err != nil {
 		return err

@@ -137,7 +137,8 @@ func labTest(ctx context.Context, ws *workspace.Workspace, dir string, options l
 			return err
 		}
 	}
-	ws.Say("%s: %d passed, %d failed, %d not tested", report.Lab, count[expect.Holds], count[expect.Fails], count[expect.Unknown])
+	ws.Say("%s: %d passed, %d failed, %d not tested",
+		report.Lab, count[expect.Holds], count[expect.Fails], count[expect.Unknown])
 	if notStarted > 0 {
 		ws.Say("%s only kept the lab from starting, which tests no check and needs no fix",
 			console.Count(notStarted, "more saboteur"))
