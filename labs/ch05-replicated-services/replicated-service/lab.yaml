@@ -144,7 +144,10 @@ lesson:
     view: replicas
     moment:
       before: ["failures < 10", "stat:dictionary_loaded == 3"]
-      when: ["stat:dictionary_loaded{node=dictionary-2} == 0", "failures > 10"]
+      when:
+        - stat:dictionary_loaded{node=dictionary-2} == 0
+        - stat:dictionary_lookups_total_per_second{node=dictionary-2, code=503} > 0
+        - failures > 10
       window: 2s
       mark: users
       main: true
