@@ -185,7 +185,7 @@ lesson:
   - show: What a budget costs
     scenario: retry-budget
     figures: [Load on the database, Failed requests]
-    conclusion: The budgets cap the load at a third more than usual. Users pay little for that until about a quarter of the queries fail.
+    conclusion: The budgets cap the load at a third more than usual. This costs users little until about a quarter of the queries fail.
   - exercise: spare
     nodes: [shop, stock]
 
