@@ -23,6 +23,8 @@ func before(seen []telemetry.Snapshot, healthy []*condition, begun, judged time.
 		switch strikes := len(NewFaults(seen[i], seen[i+1])) > 0; {
 		case strikes && err == nil:
 			return i, true
+		case strikes && i > first && showsEffectFirst(seen[:i+2], healthy):
+			return i - 1, true
 		case strikes:
 			faults = append(faults, i)
 		case err == nil && len(healthy) > 0:
@@ -33,6 +35,15 @@ func before(seen []telemetry.Snapshot, healthy []*condition, begun, judged time.
 		return candidates[0], true
 	}
 	return first, false
+}
+
+// showsEffectFirst reports whether a fault that the last Snapshot lists had begun before the previous one, and the lab
+// was healthy until then. Faults are polled, so a Snapshot can have the failures of a fault that it does not list yet.
+func showsEffectFirst(seen []telemetry.Snapshot, healthy []*condition) bool {
+	last := len(seen) - 1
+	hadBegun := func(f telemetry.Fault) bool { return f.Start.Before(seen[last-1].Time) }
+	_, unhealthy := calmSince(seen[:last-1], healthy)
+	return unhealthy == nil && slices.ContainsFunc(NewFaults(seen[last-1], seen[last]), hadBegun)
 }
 
 // calmSince returns since when each of the last Snapshots has met the conditions, but not more than LeadIn ago. It also

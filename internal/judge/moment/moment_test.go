@@ -140,6 +140,35 @@ func TestAPictureBeginsAfterTheSetUp(t *testing.T) {
 	}
 }
 
+func TestTheEffectOfAFaultThatIsListedLateIsNotPartOfTheTimeBeforeIt(t *testing.T) {
+	broken := format.Moment{Before: []string{"failures == 0"}, When: []string{"failures > 5"}}
+	early, late := second(7).Add(-400*time.Millisecond), second(7).Add(400*time.Millisecond)
+	for name, c := range map[string]struct {
+		failures  string
+		start     time.Time
+		before    int
+		unhealthy string
+	}{
+		"failures just after its start":  {"000000039999", early, 6, ""},
+		"failures just before its start": {"000000039999", late, 7, "measured 3, 1 s before the fault"},
+		"failures on both sides of it":   {"000000339999", early, 7, "expected failures == 0, measured 3"},
+	} {
+		seen := run(c.failures, "        bbbb")
+		for _, s := range seen[8:] {
+			s.Faults[0].Start = c.start
+		}
+
+		found, err := Find(broken, seen, second(2), second(11))
+		require.NoError(t, err, name)
+		assert.Equal(t, second(c.before), found.Before, name)
+		if c.unhealthy == "" {
+			assert.NoError(t, found.Unhealthy, name)
+		} else {
+			assert.ErrorContains(t, found.Unhealthy, c.unhealthy, name)
+		}
+	}
+}
+
 func TestAGaugeThatComesInBurstsIsReadDuringABurst(t *testing.T) {
 	seen := run("0000000", "    aa ")
 	found, err := Find(when("faults > 0"), seen, second(1), second(6))
