@@ -19,15 +19,14 @@ func before(seen []telemetry.Snapshot, healthy []*condition, begun, judged time.
 	first := max(len(period.Until(seen, begun))-1, 0)
 	var faults, calm []int
 	for i := first; i+1 < len(seen) && seen[i].Time.Before(judged); i++ {
-		_, err := calmSince(seen[:i+1], healthy)
 		switch strikes := len(NewFaults(seen[i], seen[i+1])) > 0; {
-		case strikes && err == nil:
+		case strikes && isCalm(seen[:i+1], healthy):
 			return i, true
-		case strikes && i > first && showsEffectFirst(seen[:i+2], healthy):
+		case strikes && i > first && listedLate(seen[i], seen[i+1]) && isCalm(seen[:i], healthy):
 			return i - 1, true
 		case strikes:
 			faults = append(faults, i)
-		case err == nil && len(healthy) > 0:
+		case len(healthy) > 0 && isCalm(seen[:i+1], healthy):
 			calm = append(calm, i)
 		}
 	}
@@ -37,13 +36,17 @@ func before(seen []telemetry.Snapshot, healthy []*condition, begun, judged time.
 	return first, false
 }
 
-// showsEffectFirst reports whether a fault that the last Snapshot lists had begun before the previous one, and the lab
-// was healthy until then. Faults are polled, so a Snapshot can have the failures of a fault that it does not list yet.
-func showsEffectFirst(seen []telemetry.Snapshot, healthy []*condition) bool {
-	last := len(seen) - 1
-	hadBegun := func(f telemetry.Fault) bool { return f.Start.Before(seen[last-1].Time) }
-	_, unhealthy := calmSince(seen[:last-1], healthy)
-	return unhealthy == nil && slices.ContainsFunc(NewFaults(seen[last-1], seen[last]), hadBegun)
+// listedLate reports whether the later Snapshot lists a new fault that started before the earlier one was taken. Faults
+// are polled, so a Snapshot may show the effects of a fault that it does not list yet.
+func listedLate(earlier, later telemetry.Snapshot) bool {
+	startedEarlier := func(f telemetry.Fault) bool { return f.Start.Before(earlier.Time) }
+	return slices.ContainsFunc(NewFaults(earlier, later), startedEarlier)
+}
+
+// isCalm reports whether the last Snapshots have met the conditions for at least minCalm.
+func isCalm(seen []telemetry.Snapshot, healthy []*condition) bool {
+	_, err := calmSince(seen, healthy)
+	return err == nil
 }
 
 // calmSince returns since when each of the last Snapshots has met the conditions, but not more than LeadIn ago. It also
