@@ -32,11 +32,14 @@ import (
 	"github.com/ddsctl/ddsctl/images/node/logstore"
 	"github.com/ddsctl/ddsctl/images/node/mysqlhealth"
 	"github.com/ddsctl/ddsctl/images/node/oddlog"
+	"github.com/ddsctl/ddsctl/images/node/pager"
+	"github.com/ddsctl/ddsctl/images/node/records"
 	"github.com/ddsctl/ddsctl/images/node/reduce"
 	"github.com/ddsctl/ddsctl/images/node/search/leaf"
 	"github.com/ddsctl/ddsctl/images/node/search/root"
 	"github.com/ddsctl/ddsctl/images/node/servicebroker"
 	"github.com/ddsctl/ddsctl/images/node/tally"
+	"github.com/ddsctl/ddsctl/images/node/tier"
 	"github.com/ddsctl/ddsctl/images/node/topz"
 	"github.com/ddsctl/ddsctl/images/node/vault"
 	"github.com/ddsctl/ddsctl/images/node/web"
@@ -68,7 +71,7 @@ func services(t *testing.T) map[string]http.Handler {
 	require.NoError(t, err)
 	closeAtTheEnd(t, host.Serve)
 	closeAtTheEnd(t, manager.Serve)
-	records, err := producer.New(producer.Options{Brokers: []string{"127.0.0.1:1"}})
+	sender, err := producer.New(producer.Options{Brokers: []string{"127.0.0.1:1"}})
 	require.NoError(t, err)
 	return map[string]http.Handler{
 		"cacheaside":         new(cacheaside.Service).Handler(),
@@ -80,17 +83,20 @@ func services(t *testing.T) map[string]http.Handler {
 		"kafka":              kafka.Pages(func(chan<- prometheus.Metric) {}),
 		"kafka/consumer":     new(consumer.Consumer).Handler(),
 		"kafka/counter":      counter.New().Handler(),
-		"kafka/producer":     records.Handler(),
+		"kafka/producer":     sender.Handler(),
 		"kafka/stage":        new(stage.Stage).Handler(),
 		"ledger":             new(ledger.Ledger).Handler(),
 		"logstore":           new(logstore.Store).Handler(),
 		"mysqlhealth":        new(mysqlhealth.Checker).Handler(),
 		"oddlog":             new(oddlog.Service).Handler(),
+		"pager":              new(pager.Server).Handler(),
+		"records":            new(records.Service).Handler(),
 		"reduce":             new(reduce.Coordinator).Handler(),
 		"search/leaf":        new(leaf.Leaf).Handler(),
 		"search/root":        new(root.Root).Handler(),
 		"servicebroker":      new(servicebroker.Broker).Handler("test"),
 		"tally":              new(tally.Tally).Handler(),
+		"tier":               new(tier.Server).Handler(),
 		"topz":               new(topz.Sampler).Handler(),
 		"vault":              new(vault.Vault).Handler(),
 		"web":                new(web.Server).Handler(),
