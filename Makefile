@@ -168,12 +168,8 @@ lint-imports:
 vet: ## go vet for Linux, macOS and Windows (OTHER_SYSTEMS= for Linux only)
 	for system in linux $(OTHER_SYSTEMS); do GOOS=$$system go vet ./...; done
 
-# The packages for `make compat`, `make stall-test`, `make arm64-test` and `make windows-test`. Default: all.
+# The packages for `make stall-test`, `make arm64-test` and `make windows-test`. Default: all.
 PKG ?=
-
-.PHONY: compat
-compat: ## fail if an exported Go name was removed, changed or added since a checkpoint in testdata/released (PKG=./runtime/fault for some packages)
-	@.ci/compat $(PKG)
 
 .PHONY: vuln
 vuln: ## search for known vulnerabilities, if their database can be reached

@@ -38,12 +38,12 @@ type releasedExercise struct {
 }
 
 func TestEveryAnswerThatAReleasedCommitAcceptsStillPasses(t *testing.T) {
-	releases, err := filepath.Glob("../../testdata/released/*/commands.json")
+	releases, err := filepath.Glob("../../testdata/released/*")
 	require.NoError(t, err)
 	require.NotEmpty(t, releases)
 	current, tried := exercisesByLab{}, map[string]bool{}
-	for _, file := range releases {
-		commit, all := filepath.Base(filepath.Dir(file)), releasedExercises(t, filepath.Dir(file))
+	for _, release := range releases {
+		commit, all := filepath.Base(release), releasedExercises(t, release)
 		require.Greater(t, len(all), 50, commit)
 		for _, name := range slices.Sorted(maps.Keys(all)) {
 			then, now := all[name], current.find(t, name)

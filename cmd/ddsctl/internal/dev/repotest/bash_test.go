@@ -20,11 +20,11 @@ var newerBash = map[string]*regexp.Regexp{
 	"an empty array under set -u":    regexp.MustCompile(`\w=\(\)`),
 }
 
-// These scripts run in `make lab`, `make test`, `make lint` and `make compat`. The others need Linux anyway.
+// These scripts run in `make lab`, `make test` and `make lint`. The others need Linux anyway.
 func TestTheDailyScriptsAvoidWhatTheBashOfMacOSLacks(t *testing.T) {
 	t.Chdir(root)
 	scripts := []string{"Makefile", ".ci/setup", ".ci/lab", ".ci/tests/engine-optional", ".ci/tests/run",
-		".ci/tool", ".ci/compat", ".ci/lib/progress", ".ci/lib/idle"}
+		".ci/tool", ".ci/lib/progress", ".ci/lib/idle"}
 	linters, err := filepath.Glob(".ci/lint/*")
 	require.NoError(t, err)
 	for _, linter := range linters {

@@ -104,34 +104,6 @@ func TestPackagesAreNamedForWhatIsInThem(t *testing.T) {
 	}
 }
 
-// Everything that a public package exports is promised to stay, so a new one needs a decision.
-func TestPublicPackagesAreListed(t *testing.T) {
-	const list = "cmd/ddsctl/internal/dev/repotest/testdata/public-packages"
-	t.Chdir(root)
-	listed := map[string]bool{}
-	for line := range strings.Lines(read(t, list)) {
-		if name := strings.TrimSpace(line); name != "" && !strings.HasPrefix(name, "#") {
-			listed[name] = true
-		}
-	}
-	public := map[string]bool{}
-	for _, s := range sources(t) {
-		if !s.test() && s.pkg != "main" && !slices.Contains(strings.Split(s.dir(), "/"), "internal") {
-			public[s.dir()] = true
-		}
-	}
-	for name := range public {
-		if !listed[name] {
-			t.Errorf("%s is a new public package: move it into the nearest internal/, or add it to %s", name, list)
-		}
-	}
-	for name := range listed {
-		if !public[name] {
-			t.Errorf("%s lists %s, which is not a public package", list, name)
-		}
-	}
-}
-
 // ARCHITECTURE.md is a map: it need not name every package, but what it names must exist.
 func TestArchitectureNamesOnlyWhatExists(t *testing.T) {
 	t.Chdir(root)
