@@ -7,7 +7,7 @@ declare -A title=([ddsctl]=ddsctl [compose]="Docker Compose")
 need_compose
 project() { timed "${compose[@]}" -p "$name" -f "$lab/compose.yaml" "$@"; }
 clean_up() {
-	"$ddsctl" lab down "$name" >/dev/null 2>&1
+	"$ddsctl" lab down "$name" --volumes >/dev/null 2>&1
 	"${compose[@]}" -p "$name" down --volumes >/dev/null 2>&1
 }
 
@@ -22,7 +22,7 @@ up() {
 }
 
 down() {
-	if [ "$1" = ddsctl ]; then timed "$ddsctl" lab down "$name"; else project down --volumes; fi
+	if [ "$1" = ddsctl ]; then timed "$ddsctl" lab down "$name" --volumes; else project down --volumes; fi
 	local left
 	left=$(containers --all && docker network ls --filter "label=com.docker.compose.project=$name" --format '{{.Name}}')
 	valid "${title[$1]}" "${#left} == 0" "did not remove $left"

@@ -115,7 +115,7 @@ func (c comparison) project(ctx context.Context, folder string) ([]difference, e
 		return nil, err
 	}
 	ours, err := c.made(ctx, name, folder, []string{c.ddsctl, "lab", "up", folder + string(filepath.Separator), "--name", name, "--trust", "--no-wire", "--no-traffic"},
-		[]string{c.ddsctl, "lab", "down", name})
+		[]string{c.ddsctl, "lab", "down", name, "--volumes"})
 	if err != nil {
 		return nil, err
 	}

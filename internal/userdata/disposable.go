@@ -1,5 +1,5 @@
-// Package userdata tells a disposable teaching lab from a user's own project, and decides which volumes of such a
-// project ddsctl may delete.
+// Package userdata tells a disposable teaching lab from a user's own project, and finds the volumes that hold the
+// user's data.
 //
 // A teaching lab starts clean and leaves nothing behind. A user's own project keeps whatever Docker Compose would keep.
 // The lab's files decide which of the two it is (labs.Lab.Spec), and its objects in the engine record the decision.
@@ -21,9 +21,8 @@ const (
 	disposableExtension = "x-ddsctl-disposable"
 	// catalogue is the value of engine.LabelSource for built-in labs. Earlier releases did not set LabelDisposable.
 	catalogue = "catalogue"
-	yes       = "true"
-	// declared is the value of LabelDisposable in a teaching lab. One release wrote yes, and took any project with a
-	// guide.md for a teaching lab.
+	// declared is the value of LabelDisposable in a teaching lab. One release wrote "true", and took any project with
+	// a guide.md for a teaching lab.
 	declared = "declared"
 )
 
@@ -33,6 +32,15 @@ func MarkDisposable(project *types.Project) {
 	maps.Copy(extensions, project.Extensions)
 	extensions[disposableExtension] = true
 	project.Extensions = extensions
+}
+
+// Labels returns the labels that record on each new object of a project whether it is a teaching lab.
+func Labels(project *types.Project) map[string]string {
+	if !DisposableProject(project) {
+		return nil
+	}
+
+	return map[string]string{LabelDisposable: declared}
 }
 
 // DisposableProject reports whether a project is marked as a teaching lab.

@@ -12,15 +12,15 @@ import (
 // journalPrefix begins the keys of the volumes in which ddsctl records faults.
 const journalPrefix = "ddsctl-journal"
 
-// Use tells who has used a volume.
+// Use tells who uses a volume.
 type Use int
 
 const (
-	// Exclusive volumes were used only by ddsctl, for the project's current folder. Only these may be deleted.
+	// Exclusive volumes belong to the project alone. Only these are deleted, and only if the user asks for it.
 	Exclusive Use = iota
 	// OtherFolder volumes were created for a project with the same name in another folder.
 	OtherFolder
-	// Shared volumes were used by Docker Compose, or ddsctl cannot rule that out.
+	// Shared volumes belong to a project that Docker Compose runs now.
 	Shared
 )
 
@@ -36,7 +36,7 @@ type Volume struct {
 // Volumes returns the volumes that ddsctl has created for a project and that hold a user's data.
 func Volumes(state engine.State) []Volume {
 	use := Exclusive
-	if !inCustody(state) {
+	if withCompose(state) {
 		use = Shared
 	}
 
@@ -46,12 +46,9 @@ func Volumes(state engine.State) []Volume {
 			continue
 		}
 
-		volume := Volume{Name: v.Name, Folder: folder(v.Labels)}
-		switch {
-		case slices.ContainsFunc(containerFolders(state), func(f string) bool { return differ(f, volume.Folder) }):
+		volume := Volume{Name: v.Name, Use: use, Folder: folder(v.Labels)}
+		if slices.ContainsFunc(containerFolders(state), func(f string) bool { return differ(f, volume.Folder) }) {
 			volume.Use = OtherFolder
-		case composeCanUse(v), hasForeignContainer(state):
-			volume.Use = use
 		}
 		volumes = append(volumes, volume)
 	}
@@ -72,6 +69,19 @@ func Volumes(state engine.State) []Volume {
 	}
 
 	return volumes
+}
+
+// AsUsers returns a state in which no volume counts as part of a teaching lab. The labels of a volume cannot be
+// changed, so they still say that after its lab has become a user's own project.
+func AsUsers(state engine.State) engine.State {
+	state.Volumes = slices.Clone(state.Volumes)
+	for i := range state.Volumes {
+		v := &state.Volumes[i]
+		v.Labels = maps.Clone(v.Labels)
+		delete(v.Labels, LabelDisposable)
+	}
+
+	return state
 }
 
 // Having returns the volumes with one of the uses.

@@ -14,9 +14,15 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
-// DownOptions configure Down. The zero value removes the whole project.
+// DownOptions configure Down. The zero value removes a teaching lab completely, and keeps the volumes of a user's own
+// project.
 type DownOptions struct {
+	// KeepVolumes also keeps the named volumes of a teaching lab.
 	KeepVolumes bool
+	// DeleteVolumes deletes a user's volumes. Only the user can ask for that.
+	DeleteVolumes bool
+	// Private means that the project is a private copy, which goes with all its volumes, whoever has created them.
+	Private bool
 	// Grace is the grace period for stopping containers. nil means the container's own period if it sets one or has
 	// data that outlives the lab, and plan.ShortGrace otherwise.
 	Grace  *time.Duration
@@ -40,7 +46,7 @@ const (
 // rounds is how often Down checks again for objects that appeared while it was working.
 const rounds = 5
 
-// Down removes everything that ddsctl created for the project, and nothing else; plan.Teardown describes which
+// Down removes everything that ddsctl created for the project, and nothing else; plan.Deletion describes which
 // volumes stay. After a failure it continues with everything that does not depend on the failed step.
 func (l *Lifecycle) Down(ctx context.Context, project string, options DownOptions, progress func(Progress)) (Result, error) {
 	begin := l.options.Clock.Now()
@@ -67,6 +73,7 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 		return result, err
 	}
 	onlyHelpers := false
+	var spared []string
 	for round := 0; ; round++ {
 		state, err := l.ownState(ctx, project)
 		if err != nil {
@@ -78,10 +85,14 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 		if onlyHelpers = onlyHelpers || isAttachedToOwnNodes(state); onlyHelpers {
 			state = helpersOf(state)
 		}
+		state.Volumes = slices.DeleteFunc(state.Volumes, func(v engine.Volume) bool {
+			return slices.Contains(spared, v.Name)
+		})
 		p := teardown(state, options)
+		spared = append(spared, sparedData(state, p)...)
 		result.Duration = l.options.Clock.Now().Sub(begin)
 		if p.Empty() {
-			return result, l.leaveSentinel(ctx, state)
+			return result, nil
 		}
 		if round == rounds {
 			return result, hint.Wrap(fmt.Errorf("project %s: still not removed after %d attempts: %s", project, rounds, left(state)),
@@ -101,6 +112,20 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 			return result, err
 		}
 	}
+}
+
+// sparedData returns the names of the user's volumes that a plan keeps. Later rounds must keep them too, although the
+// containers that showed whose data they hold are gone by then.
+func sparedData(state engine.State, p plan.Plan) []string {
+	var names []string
+	for _, v := range userdata.Volumes(state) {
+		removes := func(s plan.Step) bool { return s.Kind == plan.RemoveVolume && s.ID == v.Name }
+		if !slices.ContainsFunc(p.Steps, removes) {
+			names = append(names, v.Name)
+		}
+	}
+
+	return names
 }
 
 // isAttachedToOwnNodes reports whether ddsctl is attached to a project of which Docker Compose has taken over only some
@@ -144,8 +169,21 @@ func countsEndpoints(info engine.Info) bool {
 	return err != nil || major < 28 || major == 28 && minor < 1
 }
 
+func (o DownOptions) deletion() plan.Deletion {
+	switch {
+	case o.KeepVolumes:
+		return plan.DeleteAnonymous
+	case o.Private:
+		return plan.DeleteAll
+	case o.DeleteVolumes:
+		return plan.DeleteData
+	}
+
+	return plan.DeleteDisposable
+}
+
 func teardown(state engine.State, options DownOptions) plan.Plan {
-	p := plan.Teardown(state, plan.TeardownOptions{KeepVolumes: options.KeepVolumes})
+	p := plan.Teardown(state, options.deletion())
 	if options.Grace != nil {
 		for i := range p.Steps {
 			p.Steps[i].Grace = options.Grace

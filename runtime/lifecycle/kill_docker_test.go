@@ -133,7 +133,7 @@ func count(s engine.State) string {
 
 func (w *world) down() {
 	w.t.Helper()
-	_, err := w.life.Down(context.Background(), w.name, lifecycle.DownOptions{}, nil)
+	_, err := w.life.Down(context.Background(), w.name, lifecycle.DownOptions{DeleteVolumes: true}, nil)
 	require.NoError(w.t, err)
 	require.True(w.t, w.state().Empty(), "%+v", w.state())
 }

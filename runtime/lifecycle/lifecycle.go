@@ -171,7 +171,7 @@ func (l *Lifecycle) Up(ctx context.Context, spec Spec, options UpOptions, progre
 		}
 		run := newRun(l, p, report)
 		run.noWait = options.NoWait
-		run.labels = userdata.Labels(spec.Project, actual, spec.Pods)
+		run.labels = userdata.Labels(spec.Project)
 		if !spec.Pods { // a cluster has its own accounts
 			run.owner = owner.Current().Heir(actual)
 		}

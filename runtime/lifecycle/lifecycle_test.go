@@ -84,7 +84,7 @@ func (l life) complete(t require.TestingT, yaml string, containers int) {
 }
 
 func (l life) leavesNothing(t require.TestingT) {
-	_, err := l.Down(context.Background(), "lab", lifecycle.DownOptions{}, nil)
+	_, err := l.Down(context.Background(), "lab", lifecycle.DownOptions{DeleteVolumes: true}, nil)
 	require.NoError(t, err)
 	state, err := l.engine.State(context.Background(), "lab")
 	require.NoError(t, err)
@@ -125,7 +125,7 @@ func TestADryRunChangesNothing(t *testing.T) {
 	_, err = l.up(t, chain)
 	require.NoError(t, err)
 	before := len(l.engine.Calls())
-	result, err = l.Down(t.Context(), "lab", lifecycle.DownOptions{DryRun: true}, nil)
+	result, err = l.Down(t.Context(), "lab", lifecycle.DownOptions{DryRun: true, DeleteVolumes: true}, nil)
 	require.NoError(t, err)
 	require.Len(t, result.Containers(plan.Removed), 5)
 	require.Len(t, l.engine.Calls(), before)
@@ -396,7 +396,7 @@ func TestInterruptedChanges(t *testing.T) {
 				return context.Canceled, nil
 			})
 			if rapid.IntRange(0, 3).Draw(t, "down") == 0 {
-				_, _ = l.Down(ctx, "lab", lifecycle.DownOptions{}, nil)
+				_, _ = l.Down(ctx, "lab", lifecycle.DownOptions{DeleteVolumes: true}, nil)
 			} else {
 				_, _ = l.Up(ctx, spec(t, rapid.SampledFrom(versions).Draw(t, "version")), lifecycle.UpOptions{}, nil)
 			}
@@ -430,7 +430,7 @@ func TestSomebodyElsesThingsAreNamedAndNotTouched(t *testing.T) {
 				next = "ddsctl attach lab"
 			}
 			require.Contains(t, hint.Of(err), next)
-			_, err = l.Down(t.Context(), "lab", lifecycle.DownOptions{}, nil)
+			_, err = l.Down(t.Context(), "lab", lifecycle.DownOptions{DeleteVolumes: true}, nil)
 			require.NoError(t, err)
 			require.Empty(t, l.engine.Calls())
 		})

@@ -68,7 +68,7 @@ func newWorld(t *testing.T) *world {
 	w := &world{t: t, client: c, name: fmt.Sprintf("%s-%d", name, os.Getpid()), locks: t.TempDir()}
 	w.life = lifecycle.New(c, lifecycle.Options{Address: c.Address(), LockDir: w.locks})
 	t.Cleanup(func() {
-		_, err := w.life.Down(context.Background(), w.name, lifecycle.DownOptions{}, nil)
+		_, err := w.life.Down(context.Background(), w.name, lifecycle.DownOptions{DeleteVolumes: true}, nil)
 		require.NoError(t, err)
 		require.Empty(t, w.state().Containers)
 		require.True(t, w.state().Empty(), "down leaves nothing")

@@ -68,30 +68,6 @@ func (l *Lifecycle) remove(ctx context.Context, id string, step plan.Step) error
 	return gone(keeper.RemoveContainerOnly(ctx, id))
 }
 
-// leaveSentinel replaces the network that Down has kept by one that Docker Compose will not reuse.
-func (l *Lifecycle) leaveSentinel(ctx context.Context, state engine.State) error {
-	if !userdata.NeedsSentinel(state) {
-		return nil
-	}
-
-	for _, n := range state.Networks {
-		if n.Labels[engine.LabelConfigHash] == userdata.SentinelHash {
-			continue
-		}
-		if err := l.removeNetwork(ctx, plan.Step{Object: n.Name, ID: n.ID}); err != nil {
-			return err
-		}
-
-		sentinel := engine.NetworkSpec{Name: n.Name, Labels: maps.Clone(n.Labels)}
-		sentinel.Labels[engine.LabelConfigHash] = userdata.SentinelHash
-		if err := l.createNetwork(ctx, sentinel); err != nil {
-			return err
-		}
-	}
-
-	return nil
-}
-
 // deletedWithContainers returns an outcome for each anonymous volume that is deleted with its container.
 func deletedWithContainers(p plan.Plan) []plan.Outcome {
 	var outcomes []plan.Outcome

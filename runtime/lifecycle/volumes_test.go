@@ -103,19 +103,13 @@ func (p folderProject) startAsReleased() map[string]string {
 	return p.state().Containers[0].Volumes
 }
 
-// composeDown removes the project's network, as `docker compose down` does after `docker compose up`.
-func (p folderProject) composeDown() {
-	for _, n := range p.state().Networks {
-		require.NoError(p.t, p.engine.RemoveNetwork(p.t.Context(), n.ID))
-	}
-}
-
 var (
-	allPaths    = []string{"/data", "/declared", "/named"}
-	keepVolumes = lifecycle.DownOptions{KeepVolumes: true}
+	allPaths      = []string{"/data", "/declared", "/named"}
+	keepVolumes   = lifecycle.DownOptions{KeepVolumes: true}
+	deleteVolumes = lifecycle.DownOptions{DeleteVolumes: true}
 )
 
-func TestAUsersVolumesSurviveEverythingButDown(t *testing.T) {
+func TestAUsersVolumesSurviveUntilTheirDeletionIsRequested(t *testing.T) {
 	p := newProject(t)
 	volumes := p.start(database)
 	require.Equal(t, allPaths, p.existing(volumes))
@@ -138,7 +132,12 @@ func TestAUsersVolumesSurviveEverythingButDown(t *testing.T) {
 	p.down(keepVolumes)
 	require.Equal(t, volumes, p.start(database))
 
-	p.down(keepVolumes)
+	for _, options := range []lifecycle.DownOptions{{}, {}, keepVolumes} {
+		p.down(options)
+		require.Equal(t, allPaths, p.existing(volumes))
+		require.Empty(t, p.state().Containers)
+		require.Empty(t, p.state().Networks)
+	}
 	p.leavesNothing(t)
 }
 
@@ -159,7 +158,7 @@ func TestAProjectOfAnEarlierReleaseKeepsItsAnonymousVolumes(t *testing.T) {
 	t.Run("taken down", func(t *testing.T) {
 		p := newProject(t)
 		volumes := p.startAsReleased()
-		result := p.down(keepVolumes)
+		result := p.down(lifecycle.DownOptions{})
 		require.Equal(t, allPaths, p.existing(volumes))
 		require.Contains(t, strings.Join(result.Warnings, "\n"), volumes["/data"])
 		require.Nil(t, result.Plan.Steps[0].Grace, "it gets its full time to save the data")
@@ -176,7 +175,10 @@ func TestATeachingLabStartsCleanAndLeavesNothing(t *testing.T) {
 	p.down(keepVolumes)
 	require.Equal(t, []string{"/named"}, p.existing(second))
 	require.Empty(t, p.state().Networks)
-	p.leavesNothing(t)
+
+	p.start(database)
+	p.down(lifecycle.DownOptions{})
+	require.True(t, p.state().Empty())
 }
 
 func TestADryRunNamesEveryVolumeThatIsDeleted(t *testing.T) {
@@ -189,6 +191,9 @@ func TestADryRunNamesEveryVolumeThatIsDeleted(t *testing.T) {
 		for command, run := range map[string]func(p folderProject, dry bool) lifecycle.Result{
 			"down": func(p folderProject, dry bool) lifecycle.Result {
 				return p.down(lifecycle.DownOptions{DryRun: dry})
+			},
+			"down and delete": func(p folderProject, dry bool) lifecycle.Result {
+				return p.down(lifecycle.DownOptions{DryRun: dry, DeleteVolumes: true})
 			},
 			"down and keep": func(p folderProject, dry bool) lifecycle.Result {
 				return p.down(lifecycle.DownOptions{DryRun: dry, KeepVolumes: true})
@@ -221,29 +226,52 @@ func TestADryRunNamesEveryVolumeThatIsDeleted(t *testing.T) {
 	}
 }
 
-func TestDownKeepsWhatDockerComposeMayHaveUsed(t *testing.T) {
+func TestATeachingLabThatBecameAUsersProjectKeepsItsVolumes(t *testing.T) {
 	p := newProject(t)
-	volumes := p.start(database)
-	p.down(keepVolumes)
-	require.Equal(t, userdata.SentinelHash, p.state().Networks[0].Labels[engine.LabelConfigHash])
-	p.composeDown()
+	p.teaching = true
+	p.start(database)
+	p.teaching = false
+	volumes := p.start(debugging)
+
 	p.down(lifecycle.DownOptions{})
 	require.Equal(t, allPaths, p.existing(volumes))
+}
 
-	for _, options := range []lifecycle.DownOptions{keepVolumes, {}, {}} {
-		p.start(database)
-		p.start(debugging)
-		p.down(options)
-		require.Equal(t, allPaths, p.existing(volumes), "a later start does not make them ddsctl's again")
+func TestTheNetworkThatAnEarlierReleaseKeptWithTheVolumesGoes(t *testing.T) {
+	p := newProject(t)
+	volumes := p.start(database)
+	network := p.state().Networks[0]
+	kept := engine.NetworkSpec{Name: network.Name, Labels: maps.Clone(network.Labels)}
+	kept.Labels[engine.LabelConfigHash] = "kept-volumes"
+
+	for _, startsAgain := range []bool{false, true} {
+		p.down(keepVolumes)
+		_, err := p.engine.CreateNetwork(t.Context(), kept)
+		require.NoError(t, err)
+		if startsAgain {
+			require.Equal(t, volumes, p.start(database))
+		}
+
+		p.down(lifecycle.DownOptions{})
 		require.Empty(t, p.state().Networks)
+		require.Equal(t, allPaths, p.existing(volumes))
 	}
 }
 
-func TestANetworkWithFixedAddressesNeverStays(t *testing.T) {
+func TestOnlyAPrivateCopyLosesVolumesThatDdsctlHasNotCreated(t *testing.T) {
 	p := newProject(t)
-	p.start(database + "networks: {default: {ipam: {config: [{subnet: 10.9.0.0/24}]}}}")
-	p.down(keepVolumes)
-	require.Empty(t, p.state().Networks)
+	labels := map[string]string{engine.LabelProject: "lab", engine.LabelVolume: "named"}
+	_, err := p.engine.CreateVolume(t.Context(), engine.VolumeSpec{Name: "lab_named", Labels: labels})
+	require.NoError(t, err)
+	volumes := p.start(database)
+	p.down(deleteVolumes)
+	require.Equal(t, []string{"/named"}, p.existing(volumes))
+
+	p.start(database)
+	p.folder = "/home/other/shop"
+	p.start(debugging)
+	p.down(lifecycle.DownOptions{Private: true})
+	require.True(t, p.state().Empty())
 }
 
 func TestDownKeepsTheVolumesOfAnotherFolder(t *testing.T) {
@@ -254,7 +282,7 @@ func TestDownKeepsTheVolumesOfAnotherFolder(t *testing.T) {
 
 		p.folder, p.teaching = "/home/other/shop", teaching
 		others := p.start(database)
-		p.down(lifecycle.DownOptions{})
+		p.down(deleteVolumes)
 		require.Equal(t, allPaths, p.existing(volumes))
 		require.Equal(t, []string{"/named"}, p.existing(others), "Docker Compose shares only that one, too")
 	}

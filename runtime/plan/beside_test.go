@@ -34,6 +34,6 @@ func TestWhatStandsBesideAProjectTouchesNothingOfIt(t *testing.T) {
 	_, err = Make(desired, actual, Options{Beside: true, Claims: []engine.Claim{{Kind: engine.KindContainer, Name: "shop-helper-1", Labels: theirs}}})
 	require.ErrorIs(t, err, engine.ErrForeign, "the name is taken in the project itself")
 
-	down := Teardown(actual, TeardownOptions{})
+	down := Teardown(actual, DeleteData)
 	require.True(t, down.Empty(), down.String())
 }

@@ -108,13 +108,8 @@ func (b *builder) networkSteps() {
 }
 
 func (b *builder) volumeSteps() {
-	var networks []int
-	if slices.ContainsFunc(b.desired.Services, func(s Service) bool { return s.keepsData }) {
-		networks = slices.Sorted(maps.Values(b.made)) // see userdata.NeedsSentinel
-	}
-
 	for _, v := range b.volumes {
-		step := Step{Kind: CreateVolume, Object: v.Name, Volume: &v.VolumeSpec, After: slices.Clone(networks)}
+		step := Step{Kind: CreateVolume, Object: v.Name, Volume: &v.VolumeSpec}
 		b.made[engine.KindVolume+" "+v.Name] = b.plan.add(step)
 		b.plan.outcome(engine.KindVolume, v.Name, "", Created, "")
 	}

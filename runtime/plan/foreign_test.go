@@ -38,7 +38,7 @@ func TestWhatIsNotOursIsRefusedAndNamed(t *testing.T) {
 			require.ErrorContains(t, err, c.names)
 			require.Contains(t, hint.Of(err), c.next)
 			require.Empty(t, p.Steps)
-			require.True(t, Teardown(c.actual, TeardownOptions{}).Empty(), "down does not touch it either")
+			require.True(t, Teardown(c.actual, DeleteData).Empty(), "down does not touch it either")
 		})
 	}
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -19,7 +18,7 @@ func TestVolumesOfDockerComposeAreUsedAndKept(t *testing.T) {
 	require.NotContains(t, p.String(), "volume")
 	require.Len(t, p.Warnings, 1)
 	require.Contains(t, p.Warnings[0], "lab_data")
-	require.True(t, Teardown(kept, TeardownOptions{}).Empty())
+	require.True(t, Teardown(kept, DeleteData).Empty())
 
 	for _, v := range want(t, shop).Volumes {
 		require.NotContains(t, v.Labels, engine.LabelConfigHash, "Docker Compose would offer to delete it")
@@ -34,7 +33,7 @@ func TestWhatDockerComposeHasTakenOverStays(t *testing.T) {
 		Networks: []engine.Network{{ID: "n", Name: "lab_default", Labels: own}, {ID: "m", Name: "lab_old", Labels: own}},
 		Volumes:  []engine.Volume{{Name: "lab_data", Key: "data", Labels: own}, {Name: "lab_ddsctl-journal", Key: "ddsctl-journal", Labels: own}},
 	}
-	require.Equal(t, lines("remove container lab-ddsctl-client-1\nremove network lab_old\nremove volume lab_ddsctl-journal"), lines(Teardown(actual, TeardownOptions{}).String()))
+	require.Equal(t, lines("remove container lab-ddsctl-client-1\nremove network lab_old\nremove volume lab_ddsctl-journal"), lines(Teardown(actual, DeleteData).String()))
 }
 
 func TestNoNodeWaitsUntilTheClientHasStopped(t *testing.T) {
@@ -42,7 +41,7 @@ func TestNoNodeWaitsUntilTheClientHasStopped(t *testing.T) {
 		{ID: "1", Name: "web", Service: "web", Phase: engine.PhaseRunning, Labels: map[string]string{engine.LabelLab: "lab"}},
 		{ID: "2", Name: "client", Service: "ddsctl-client", Phase: engine.PhaseRunning,
 			Labels: map[string]string{engine.LabelLab: "lab", engine.LabelHelper: engine.HelperClient, engine.LabelDependsOn: "web:service_started:false"}},
-	}}, TeardownOptions{})
+	}}, DeleteData)
 	require.Len(t, p.Steps, 4)
 	require.Empty(t, p.before("stop container web"))
 }
@@ -54,26 +53,8 @@ func TestAVolumeThatContainersShareIsNamedOnce(t *testing.T) {
 		{ID: "1", Name: "db", Service: "db", Labels: own, Volumes: shared},
 		{ID: "2", Name: "backup", Service: "backup", Labels: own, Volumes: shared},
 	}}
-	require.Equal(t, 1, strings.Count(Teardown(actual, TeardownOptions{}).String(), "remove volume 1a2b1a2b1a2b"))
+	require.Equal(t, 1, strings.Count(Teardown(actual, DeleteData).String(), "remove volume 1a2b1a2b1a2b"))
 
 	actual.Containers[1].Labels = nil
-	require.NotContains(t, Teardown(actual, TeardownOptions{}).String(), "volume")
-}
-
-func TestAnInterruptedRemovalDoesNotLookLikeDockerCompose(t *testing.T) {
-	own := map[string]string{engine.LabelLab: "lab", engine.LabelSource: "/home/shop"}
-	client := map[string]string{engine.LabelLab: "lab", engine.LabelHelper: engine.HelperClient}
-	network := map[string]string{engine.LabelLab: "lab", engine.LabelConfigHash: userdata.SentinelHash}
-	p := Teardown(engine.State{
-		Containers: []engine.Container{
-			{ID: "1", Name: "db", Service: "db", Phase: engine.PhaseRunning, Labels: own},
-			{ID: "2", Name: "client", Service: "ddsctl-client", Phase: engine.PhaseRunning, Labels: client},
-		},
-		Networks: []engine.Network{{ID: "n", Name: "lab_default", Labels: network}},
-		Volumes:  []engine.Volume{{Name: "lab_data", Key: "data", Labels: own}},
-	}, TeardownOptions{})
-
-	require.Contains(t, p.before("remove container db"), "remove container client")
-	require.Contains(t, p.before("remove network lab_default"), "remove volume lab_data")
-	require.Empty(t, p.before("stop container db"))
+	require.NotContains(t, Teardown(actual, DeleteData).String(), "volume")
 }

@@ -341,7 +341,7 @@ services:
   sidecar: {image: s, network_mode: "service:app"}
 volumes: {data: {}}
 `)
-	p := Teardown(w.state(), TeardownOptions{})
+	p := Teardown(w.state(), DeleteData)
 	require.Equal(t, []string{"stop container lab-app-1", "stop container lab-app-2"}, p.before("stop container lab-db-1"))
 	require.Equal(t, []string{"stop container lab-sidecar-1"}, p.before("stop container lab-app-1"))
 	require.Equal(t, []string{"stop container lab-db-1"}, p.before("remove container lab-db-1"), "what has ended goes beside what is still ending")
@@ -364,13 +364,13 @@ services:
 volumes: {data: {}}
 `)
 	short := map[string]bool{}
-	for _, step := range Teardown(w.state(), TeardownOptions{}).Steps {
+	for _, step := range Teardown(w.state(), DeleteData).Steps {
 		if step.Kind == StopContainer {
 			short[step.Service] = step.Grace != nil
 		}
 	}
 	require.Equal(t, map[string]bool{"stateless": true, "volume": true, "folder": false, "readonly": true, "asked": false}, short)
-	for _, step := range Teardown(w.state(), TeardownOptions{KeepVolumes: true}).Steps {
+	for _, step := range Teardown(w.state(), DeleteAnonymous).Steps {
 		if step.Service == "volume" {
 			require.Nil(t, step.Grace, "its volume stays")
 		}
@@ -381,7 +381,7 @@ volumes: {data: {}}
 func TestAVolumeThatOutlivedItsContainerGoes(t *testing.T) {
 	made := strings.Repeat("1a2b", 16)
 	labels := map[string]string{engine.LabelProject: "lab", engine.LabelLab: "lab", engine.LabelSource: "catalogue"}
-	p := Teardown(engine.State{Volumes: []engine.Volume{{Name: made, Labels: labels}, {Name: "lab_data", Key: "data", Labels: labels}}}, TeardownOptions{KeepVolumes: true})
+	p := Teardown(engine.State{Volumes: []engine.Volume{{Name: made, Labels: labels}, {Name: "lab_data", Key: "data", Labels: labels}}}, DeleteAnonymous)
 	require.Len(t, p.Steps, 1, "a person's data stays")
 	require.Equal(t, made, p.Steps[0].ID)
 	require.Equal(t, "1a2b1a2b1a2b", p.Steps[0].Object, "no name to be read whole")

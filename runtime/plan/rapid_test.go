@@ -250,7 +250,7 @@ func TestOnePlanIsEnoughAndTeardownLeavesNothing(t *testing.T) {
 		}
 
 		for _, world := range []*world{before, w} {
-			carry(t, world, Teardown(world.state(), TeardownOptions{}), 1<<20, nil)
+			carry(t, world, Teardown(world.state(), DeleteData), 1<<20, nil)
 			if s := world.state(); !s.Empty() {
 				t.Fatalf("left: %+v", s)
 			}
@@ -285,7 +285,7 @@ func TestForeignThingsAreNeverTouched(t *testing.T) {
 		if kind == engine.KindContainer {
 			left += len(w.volumes) // Docker Compose has taken over the project, and needs them
 		}
-		carry(t, w, Teardown(w.state(), TeardownOptions{}), 1<<20, nil) // world.do returns an error for foreign objects
+		carry(t, w, Teardown(w.state(), DeleteData), 1<<20, nil) // world.do returns an error for foreign objects
 		s := w.state()
 		require.Equal(t, left, len(s.Containers)+len(s.Networks)+len(s.Volumes))
 	})

@@ -35,8 +35,6 @@ func (m *maker) decideNetworks() error {
 			d.change = Created
 		case len(found) > 1:
 			d = decision{Recreated, found, "there are several with that name"}
-		case found[0].Labels[engine.LabelConfigHash] == userdata.SentinelHash:
-			d = decision{Recreated, found, "it was kept with the volumes"}
 		case found[0].Labels[engine.LabelConfigHash] != n.Hash:
 			d = decision{Recreated, found, "its configuration changed"}
 		}
@@ -130,11 +128,11 @@ func (m *maker) decideVolumes() error {
 	return nil
 }
 
-// deletion returns commands that delete a volume, and says so. `lab down` alone keeps some volumes of a user.
+// deletion returns commands that delete a volume, and says so.
 func (m *maker) deletion(volume string) string {
 	down := "ddsctl lab down " + m.desired.Project
 	if m.desired.Pods || userdata.Disposable(m.actual) {
-		return fmt.Sprintf("`%s`, which deletes the data in all its volumes", down)
+		return fmt.Sprintf("`%s --volumes`, which deletes the data in all its volumes", down)
 	}
 
 	return fmt.Sprintf("`%s --keep-volumes` and `docker volume rm %s`, which deletes its data", down, volume)

@@ -4,23 +4,27 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/compose-spec/compose-go/v2/types"
-
 	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
-// TeardownOptions configure Teardown.
-type TeardownOptions struct {
-	// KeepVolumes keeps the project's volumes and their contents. A teaching lab still loses its anonymous ones.
-	// A user's own project also keeps one network, which shows later whether Docker Compose has used the volumes.
-	KeepVolumes bool
-}
+// Deletion selects the volumes that Teardown deletes.
+type Deletion int
 
-// Teardown returns the steps that remove everything in actual that ddsctl created: containers, with dependents before
-// their dependencies, then networks and volumes. It never deletes a user's volumes that belong to another folder, or
-// that Docker Compose may have used.
-func Teardown(actual engine.State, options TeardownOptions) Plan {
+const (
+	// DeleteDisposable deletes the volumes that hold none of a user's data: those of a teaching lab, and the journal.
+	DeleteDisposable Deletion = iota
+	// DeleteAnonymous deletes only the anonymous volumes of a teaching lab.
+	DeleteAnonymous
+	// DeleteData also deletes a user's volumes, unless they belong to another folder or to Docker Compose.
+	DeleteData
+	// DeleteAll deletes every volume of the project, whoever has created it.
+	DeleteAll
+)
+
+// Teardown returns the steps that remove what ddsctl created in actual: containers, with dependents before their
+// dependencies, then networks and the selected volumes.
+func Teardown(actual engine.State, deletion Deletion) Plan {
 	t := teardown{visited: map[string]departure{}, byService: map[string][]*engine.Container{}}
 	containers := slices.DeleteFunc(slices.Clone(actual.Containers), func(c engine.Container) bool { return !ours(c.Labels) })
 	engine.Sort(containers)
@@ -32,78 +36,49 @@ func Teardown(actual engine.State, options TeardownOptions) Plan {
 				t.byService[service] = append(t.byService[service], c)
 			}
 		}
-		if c.Helper() == engine.HelperClient && userdata.NeedsSentinel(actual) {
-			t.first = c
-		}
 		for _, id := range providersOf(*c) {
 			t.byService["\x00"+id] = append(t.byService["\x00"+id], c)
 		}
 	}
-	protected := userdata.Having(userdata.Volumes(actual), userdata.OtherFolder, userdata.Shared)
+
+	kept := keptData(actual, deletion)
+	volumesGo := deletion != DeleteAnonymous && len(kept) == 0
 	for i := range containers {
-		t.visit(&containers[i], !options.KeepVolumes && len(protected) == 0)
+		t.visit(&containers[i], volumesGo)
 	}
 	removed := make([]int, len(t.plan.Steps))
 	for i := range removed {
 		removed[i] = i
 	}
 
-	sentinel := sentinelOf(actual)
-	networks := unusedNetworks(actual)
-	for _, n := range networks {
-		if n.ID != sentinel {
-			t.removeNetwork(n, removed)
-		}
+	for _, n := range unusedNetworks(actual) {
+		t.plan.add(Step{Kind: RemoveNetwork, Object: n.Name, ID: n.ID, After: slices.Clone(removed)})
+		t.plan.outcome(engine.KindNetwork, n.Name, "", Removed, "")
 	}
 
-	last := slices.Clone(removed)
-	for _, v := range doomedVolumes(actual, options, protected) {
+	for _, v := range doomedVolumes(actual, deletion, kept) {
 		name := v.Name
 		if v.Key == "" {
 			name = shortName(name)
 		}
-		step := Step{Kind: RemoveVolume, Object: name, ID: v.Name, After: slices.Clone(removed)}
-		last = append(last, t.plan.add(step))
+		t.plan.add(Step{Kind: RemoveVolume, Object: name, ID: v.Name, After: slices.Clone(removed)})
 		t.plan.outcome(engine.KindVolume, name, "", Removed, "")
-	}
-
-	// The sentinel goes last, so that the next command can complete an interrupted removal.
-	for _, n := range networks {
-		if n.ID == sentinel && !options.KeepVolumes {
-			t.removeNetwork(n, last)
-		}
 	}
 	t.plan.settleDeletes(actual)
 
 	return t.plan
 }
 
-func (t *teardown) removeNetwork(n engine.Network, after []int) {
-	t.plan.add(Step{Kind: RemoveNetwork, Object: n.Name, ID: n.ID, After: slices.Clone(after)})
-	t.plan.outcome(engine.KindNetwork, n.Name, "", Removed, "")
-}
-
-// sentinelOf returns the ID of the network that stays as long as a user's volumes, or "". Only a network without
-// settings is suitable, because others may reserve a name or addresses that another project needs.
-func sentinelOf(actual engine.State) string {
-	if !userdata.NeedsSentinel(actual) {
-		return ""
+// keptData returns the volumes with a user's data that stay.
+func keptData(actual engine.State, deletion Deletion) []userdata.Volume {
+	switch deletion {
+	case DeleteAll:
+		return nil
+	case DeleteData:
+		return userdata.Having(userdata.Volumes(actual), userdata.OtherFolder, userdata.Shared)
+	default:
+		return userdata.Volumes(actual)
 	}
-
-	id := ""
-	for _, n := range unusedNetworks(actual) {
-		name := n.Project + "_" + n.Key
-		suitable := []string{
-			userdata.SentinelHash,
-			networkHash(name, types.NetworkConfig{}),
-			networkHash(name, types.NetworkConfig{Driver: "bridge"}),
-		}
-		if slices.Contains(suitable, n.Labels[engine.LabelConfigHash]) && (id == "" || n.Key == "default") {
-			id = n.ID
-		}
-	}
-
-	return id
 }
 
 // unusedNetworks returns the networks of ddsctl that no container of Docker Compose uses, sorted by name.
@@ -118,21 +93,22 @@ func unusedNetworks(actual engine.State) []engine.Network {
 }
 
 // doomedVolumes returns the volumes to remove after the containers, sorted by name.
-func doomedVolumes(actual engine.State, options TeardownOptions, protected []userdata.Volume) []engine.Volume {
-	data := userdata.Volumes(actual)
+func doomedVolumes(actual engine.State, deletion Deletion, kept []userdata.Volume) []engine.Volume {
 	takenOver := others(actual, func(engine.Container) bool { return true })
-	volumes := slices.DeleteFunc(Own(actual).Volumes, func(v engine.Volume) bool {
+	volumes := slices.DeleteFunc(slices.Clone(actual.Volumes), func(v engine.Volume) bool {
 		isThis := func(other userdata.Volume) bool { return other.Name == v.Name }
 		switch {
-		case slices.ContainsFunc(data, isThis):
-			return options.KeepVolumes || slices.ContainsFunc(protected, isThis)
+		case deletion == DeleteAll:
+			return false
+		case !ours(v.Labels), slices.ContainsFunc(kept, isThis):
+			return true
 		case v.Key == "":
 			return false
 		}
-		return options.KeepVolumes || (takenOver && !userdata.IsJournal(v))
+		return deletion == DeleteAnonymous || (takenOver && !userdata.IsJournal(v))
 	})
 
-	if !options.KeepVolumes && len(protected) == 0 {
+	if deletion != DeleteAnonymous && len(kept) == 0 {
 		for _, c := range Own(actual).Containers {
 			for _, name := range userdata.Inherited(c) {
 				volumes = append(volumes, engine.Volume{Name: name})
@@ -153,9 +129,6 @@ type teardown struct {
 	plan      Plan
 	visited   map[string]departure           // by container ID
 	byService map[string][]*engine.Container // dependents by service, and by "\x00" and a provider's ID
-	// first is removed before all nodes, or nil. A client without nodes is what `docker compose down` leaves, so an
-	// interrupted removal must not.
-	first *engine.Container
 }
 
 // departure contains the indexes of the steps after which a container has stopped and has been removed. They are -1
@@ -177,9 +150,6 @@ func (t *teardown) visit(c *engine.Container, volumesGo bool) departure {
 	for _, guest := range t.byService["\x00"+c.ID] {
 		d := t.visit(guest, volumesGo)
 		ended, removed = append(ended, d.ended), append(removed, d.removed)
-	}
-	if t.first != nil && c.Helper() == "" {
-		removed = append(removed, t.visit(t.first, volumesGo).removed)
 	}
 	var d departure
 	step := removal(*c, "", volumesGo)

@@ -158,8 +158,8 @@ func (s *System) removeLater(name string) {
 	s.t.Cleanup(func() {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(s.ctx), cleanupTimeout)
 		defer cancel()
-		if _, err := s.launcher().Down(ctx, name, lifecycle.DownOptions{}, launch.Show{}); err != nil {
-			s.t.Error(describe("remove "+name, hint.Wrap(err, "try again: ddsctl lab down %s", name)))
+		if _, err := s.launcher().Down(ctx, name, lifecycle.DownOptions{Private: true}, launch.Show{}); err != nil {
+			s.t.Error(describe("remove "+name, hint.Wrap(err, "try again: ddsctl lab down %s -v", name)))
 		}
 	})
 }

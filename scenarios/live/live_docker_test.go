@@ -127,7 +127,8 @@ func run(t *testing.T, client *docker.Client, opened *labs.Lab, helpers helper.O
 func down(t *testing.T, client *docker.Client, name string) {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
-	_, err := lifecycle.New(client, lifecycle.Options{Address: client.Address()}).Down(ctx, name, lifecycle.DownOptions{}, nil)
+	life := lifecycle.New(client, lifecycle.Options{Address: client.Address()})
+	_, err := life.Down(ctx, name, lifecycle.DownOptions{DeleteVolumes: true}, nil)
 	require.NoError(t, err)
 	state, err := client.State(ctx, name)
 	require.NoError(t, err)

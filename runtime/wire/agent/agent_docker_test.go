@@ -171,7 +171,7 @@ func (d *district) state() engine.State {
 
 func (d *district) down() {
 	d.t.Helper()
-	_, err := d.life.Down(context.Background(), d.name, lifecycle.DownOptions{}, nil)
+	_, err := d.life.Down(context.Background(), d.name, lifecycle.DownOptions{DeleteVolumes: true}, nil)
 	require.NoError(d.t, err)
 	require.True(d.t, d.state().Empty(), "down leaves nothing")
 	require.Empty(d.t, d.activeRules())

@@ -70,6 +70,6 @@ func TestMarksReachTheStudentsOfARosterFromCanvas(t *testing.T) {
 		require.NoError(t, os.WriteFile(file, []byte(written(command)), 0o600))
 		require.Contains(t, teacher("roster", "--import", file), "added 0, changed 0, unchanged 2", command)
 	}
-	teacher("roster", "--remove", "jsmith2")
+	teacher("roster", "--remove", "jsmith2", "--yes")
 	require.Equal(t, "1042", p.marks(state).Students[0].CanvasID)
 }

@@ -129,8 +129,9 @@ func TestAWrongAnswerKeyIsRepaired(t *testing.T) {
 	const preview = `Ada +lect-quiz/bits +0 of 1 +1 of 1 +\+1\nBob +lect-quiz/bits +1 of 1 +0 of 1 +-1\n`
 	require.Regexp(t, preview, c.teach("regrade", "lect-quiz", "--dry-run"))
 	require.Equal(t, []float64{0, 1}, points())
-	require.Regexp(t, preview, c.teach("regrade", "lect-quiz/bits"))
-	require.Contains(t, c.teach("regrade", "lect-quiz/bits"), "no grade changes")
+	require.Contains(t, c.refused("regrade", "lect-quiz/bits"), "add --yes to change the grades")
+	require.Regexp(t, preview, c.teach("regrade", "lect-quiz/bits", "--yes"))
+	require.Contains(t, c.teach("regrade", "lect-quiz/bits", "--yes"), "no grade changes")
 	require.Equal(t, []float64{1, 0}, points())
 	require.Contains(t, c.ok(c.ada, "exercise", "progress", "lect-quiz"), "1 of 2")
 	require.Regexp(t, `bits +predict +passed +1 of 1`, c.ok(c.ada, "exercise", "list", "lect-quiz"))
@@ -144,7 +145,7 @@ func TestAWrongAnswerKeyIsRepaired(t *testing.T) {
 	require.Regexp(t, `newest +0.5 of 1 .*office hour`, c.ok(c.bob, "class", "status"))
 	require.Contains(t, c.teach("mark", "Bob", "lect-quiz/newest", "--undo"), "counts with 1 of 1 points")
 	c.teach("mark", "Bob", "lect-quiz/newest", "--undo")
-	c.teach("regrade", "lect-quiz/bits", "--undo")
+	c.teach("regrade", "lect-quiz/bits", "--undo", "--yes")
 	require.Equal(t, []float64{0, 1}, points())
 
 	log := string(contents(t, filepath.Join(c.data, "audit.jsonl")))

@@ -60,7 +60,7 @@ func TestAStudentWhoCopiesAPersonalAnswerEarnsNothing(t *testing.T) {
 	his := join(bob, "Bob")
 	for tries := 0; his == hers; tries++ { // in one of five classes
 		require.Less(t, tries, 20, "everybody gets the same number")
-		p.ok(t.TempDir(), "class", "roster", "--remove", "Bob", "--data", p.data)
+		p.ok(t.TempDir(), "class", "roster", "--remove", "Bob", "--yes", "--data", p.data)
 		bob = t.TempDir()
 		his = join(bob, "Bob")
 	}

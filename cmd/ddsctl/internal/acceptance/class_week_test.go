@@ -88,7 +88,7 @@ func TestTheRosterOfALecturerBecomesAClass(t *testing.T) {
 	before, err := os.ReadFile(log)
 	require.NoError(t, err)
 	require.Contains(t, string(before), "Ada Lovelace")
-	p.ok(teacher, "class", "roster", "--data", p.data, "--remove", "1815")
+	p.ok(teacher, "class", "roster", "--data", p.data, "--remove", "1815", "--yes")
 	after, err := os.ReadFile(log)
 	require.NoError(t, err)
 	require.NotContains(t, string(after), "Ada Lovelace")

@@ -162,7 +162,10 @@ func TestAChangedVariableKeepsTheDatabase(t *testing.T) {
 	p.run("lab", "down", p.name, "--keep-volumes")
 	_, words := p.run("lab", "up", p.folder)
 	require.Equal(t, "precious", p.redis("get", "note"))
-	require.Contains(t, words, "lab down "+p.name+" --keep-volumes", "the hint deletes no data")
+	require.Regexp(t, "lab down "+p.name+`\s+remove it again, and keep its data`, words)
+
+	_, words = p.run("lab", "down", p.name, "--dry-run")
+	require.NotContains(t, words, "would remove volume "+p.name+"_named")
 
 	_, words = p.run("lab", "down", p.name, "--dry-run", "--volumes")
 	for _, name := range volumes {
@@ -170,10 +173,6 @@ func TestAChangedVariableKeepsTheDatabase(t *testing.T) {
 	}
 	p.run("lab", "down", p.name, "--volumes")
 	require.Empty(t, p.existing(volumes))
-
-	volumes = p.fill()
-	p.run("lab", "down", p.name)
-	require.Empty(t, p.existing(volumes), "only ddsctl has used them")
 	require.True(t, p.state().Empty())
 }
 
@@ -236,6 +235,7 @@ func TestLabDownInAnotherFolderKeepsTheFirstProjectsData(t *testing.T) {
 	p.note()
 	_, words := p.run("lab", "down", other)
 	require.Contains(t, words, p.name+"_named stays: it was created for another folder")
+	p.run("lab", "down", other, "--volumes")
 	require.ElementsMatch(t, volumes, p.existing(volumes))
 }
 
@@ -269,10 +269,14 @@ func TestLabDownKeepsTheVolumesThatComposeHasUsed(t *testing.T) {
 			p := newOwnProject(t, "handed-"+name)
 			volumes := p.fill()
 			handOver(p)
+			takenOver := name == "still"
 
 			_, words := p.run("lab", "down", p.name)
-			require.Contains(t, words, p.name+"_named stays: Docker Compose may have used it")
+			require.Regexp(t, "the volumes of "+p.name+" stay|"+p.name+"_named stays: Docker Compose has", words)
 			require.ElementsMatch(t, volumes, p.existing(volumes))
+
+			p.run("lab", "down", p.name, "--volumes")
+			require.Equal(t, takenOver, slices.Contains(p.existing(volumes), p.name+"_named"))
 		})
 	}
 }

@@ -105,7 +105,8 @@ func leftNothingInCluster(t *testing.T, project string) {
 	client, err := kubernetes.New(kubernetes.Options{})
 	require.NoError(t, err)
 	defer client.Close()
-	result, err := launch.New(client, launch.Options{Address: client.Address()}).Down(ctx, project, lifecycle.DownOptions{}, launch.Show{})
+	launcher := launch.New(client, launch.Options{Address: client.Address()})
+	result, err := launcher.Down(ctx, project, lifecycle.DownOptions{DeleteVolumes: true}, launch.Show{})
 	assert.NoError(t, err)
 	assert.False(t, result.Changed(), "the script left objects in the cluster")
 }

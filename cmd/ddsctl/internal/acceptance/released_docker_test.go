@@ -56,7 +56,7 @@ func TestARunningLabHasEveryReleasedJSONKey(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", filepath.Join(unpack(t, first+"/student-home.tar.gz"), ".local", "state"))
 	u := newUser(t, "released")
 	u.up("sharded-redis")
-	defer u.run("lab", "down", u.name)
+	defer u.run("lab", "down", u.name, "--volumes")
 	eachRelease(t, "json-keys.json", func(t *testing.T, path string) {
 		var commands map[string][]string
 		read(t, path, &commands)

@@ -230,12 +230,12 @@ func TestTheProjectOfAnotherFolderIsRefused(t *testing.T) {
 	advice := regexp.MustCompile("`ddsctl ([^`]+)`").FindAllStringSubmatch(words, -1)
 	require.Len(t, advice, 2)
 	u.run(strings.Fields(advice[0][1])...)
-	u.run("lab", "down", u.name+"-2")
+	u.run("lab", "down", u.name+"-2", "--volumes")
 	require.Equal(t, nodes, u.nodeIDs())
 	u.run(strings.Fields(advice[1][1])...)
 	require.Len(t, u.nodeIDs("cache"), 1)
 
-	_, words = u.run("lab", "down", u.name)
+	_, words = u.run("lab", "down", u.name, "--volumes")
 	require.Contains(t, words, "volume "+u.name+"_data stays: it was created for another folder")
 	dockerOutput(t, "volume", "rm", u.name+"_data")
 }
@@ -250,9 +250,6 @@ func TestALeftoverVolumeDoesNotKeepAProjectFromBeingAttached(t *testing.T) {
 
 	// This is what `docker compose up` creates.
 	project, db := engine.LabelProject+"="+u.name, u.name+"-db-1"
-	for _, n := range u.state().Networks {
-		dockerOutput(t, "network", "rm", n.ID)
-	}
 	dockerOutput(t, "network", "create", "--label", project, u.name+"_default")
 	t.Cleanup(func() {
 		_ = u.command(context.Background(), "detach", u.name).Run()

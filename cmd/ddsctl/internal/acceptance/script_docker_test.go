@@ -116,7 +116,8 @@ func leftNothing(t *testing.T, client *docker.Client, name string) {
 		t.Errorf("volume %s is still there", v.Name)
 	}
 	if !state.Empty() {
-		if _, err := lifecycle.New(client, lifecycle.Options{Address: client.Address()}).Down(ctx, name, lifecycle.DownOptions{}, nil); err != nil {
+		life := lifecycle.New(client, lifecycle.Options{Address: client.Address()})
+		if _, err := life.Down(ctx, name, lifecycle.DownOptions{DeleteVolumes: true}, nil); err != nil {
 			t.Error(err)
 		}
 	}

@@ -11,30 +11,6 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
-func TestKeptVolumesStayIfTheirUseIsUnknown(t *testing.T) {
-	p := newOwnProject(t, "unwatched")
-	volumes := p.fill()
-	p.run("lab", "down", p.name, "--keep-volumes")
-
-	// Like `docker compose run --rm` before version 2.31, this leaves the network alone.
-	dockerOutput(t, "run", "--rm", "--volume", p.name+"_named:/named", "debian:trixie-slim", "touch", "/named/imported")
-
-	var words string
-	for _, startsAgain := range []bool{false, true} {
-		if startsAgain {
-			p.run("lab", "up", p.folder)
-			p.run("lab", "apply", p.folder, "--force-recreate")
-		}
-		_, words = p.run("lab", "down", p.folder)
-		require.Contains(t, words, "stay: ddsctl cannot tell who has used them")
-		require.ElementsMatch(t, volumes, p.existing(volumes))
-	}
-
-	require.Contains(t, words, "deletes them with their data")
-	p.follow(words, "ddsctl lab down")
-	require.True(t, p.state().Empty())
-}
-
 func TestAProjectThatComposeHasTakenOverCanBeAttached(t *testing.T) {
 	p := newOwnProject(t, "takeover")
 	p.run("lab", "up", p.folder, "--profile", "full")

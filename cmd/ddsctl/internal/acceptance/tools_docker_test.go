@@ -137,7 +137,7 @@ try:
 	u.run("lab", "up", folder, "--free-ports", "--trust", "--force-recreate")
 	require.Equal(t, "nginx\n", l.enter("curl -s --retry 5 --retry-all-errors http://127.0.0.1:"+port("web")))
 
-	u.run("lab", "down", u.name)
+	u.run("lab", "down", u.name, "--volumes")
 	require.Eventually(t, func() bool { return toolContainers() == "" }, time.Minute, 100*time.Millisecond)
 
 	l.press("seq 1 | sed 's/1/begun/'; tail -f /dev/null\n")

@@ -26,7 +26,7 @@ func TestAStrangersCommandsRunOnlyWithTrust(t *testing.T) {
 	ws := workspace.New(workspace.Config{Host: u.client.Address()}, console.New(strings.NewReader(""), io.Discard, io.Discard))
 	defer ws.Close()
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	defer u.run("lab", "down", u.name)
+	defer u.run("lab", "down", u.name, "--volumes")
 	play := func(flags ...string) string {
 		l := u.learnOnBareMachine(append(flags, folder)...)
 		for !strings.Contains(l.all(), " is finished") {
@@ -45,7 +45,7 @@ func TestAStrangersCommandsRunOnlyWithTrust(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, written)
 
-	u.run("lab", "down", u.name)
+	u.run("lab", "down", u.name, "--volumes")
 	play("--trust")
 	require.FileExists(t, filepath.Join(home, "redirected"))
 	require.DirExists(t, filepath.Join(home, "made"))

@@ -10,13 +10,12 @@ import (
 )
 
 // habitualFlags are flags of Compose and kubectl that ask for what ddsctl does anyway. opposite is our flag for the
-// contrary, if there is one. A flag is hidden unless it has a usage, because it then makes a difference.
-var habitualFlags = []struct{ command, name, shorthand, opposite, usage string }{
-	{"lab up", "detach", "d", "", ""},
-	{"lab up", "wait", "", "no-wait", ""},
-	{"lab down", "volumes", "v", "keep-volumes", "delete your project's volumes and data without asking"},
-	{"lab exec", "interactive", "i", "", ""},
-	{"lab exec", "tty", "t", "no-tty", ""},
+// contrary, if there is one.
+var habitualFlags = []struct{ command, name, shorthand, opposite string }{
+	{"lab up", "detach", "d", ""},
+	{"lab up", "wait", "", "no-wait"},
+	{"lab exec", "interactive", "i", ""},
+	{"lab exec", "tty", "t", "no-tty"},
 }
 
 // habitualNames are what other tools call our commands.
@@ -39,10 +38,7 @@ func addHabits(root *cobra.Command) {
 		cmd := find(habit.command)
 		on := cmd.Flags().BoolP(habit.name, habit.shorthand, true, "this is the default")
 		flag := cmd.Flags().Lookup(habit.name)
-		flag.Hidden = habit.usage == ""
-		if !flag.Hidden {
-			flag.Usage, flag.DefValue = habit.usage, "false"
-		}
+		flag.Hidden = true
 
 		checkArgs := cmd.Args
 		cmd.Args = func(cmd *cobra.Command, args []string) error {

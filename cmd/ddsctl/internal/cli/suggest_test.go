@@ -11,7 +11,7 @@ import (
 func TestHabitsThatAskForTheDefaultAreAccepted(t *testing.T) {
 	for line, accepted := range map[string]bool{
 		"lab up -d shop": true, "lab up --wait shop": true, "lab down -v shop": true, "lab exec -it web -- sh": true,
-		"-v": true, "lab down --volumes=false shop": false, "lab down -v --keep-volumes shop": false,
+		"-v": true, "lab up --wait=false shop": false, "lab down -v --keep-volumes shop": false,
 	} {
 		assert.Equal(t, accepted, parses(strings.Fields(line)), line)
 	}

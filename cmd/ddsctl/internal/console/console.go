@@ -5,7 +5,6 @@ import (
 	"bufio"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -17,11 +16,9 @@ import (
 	"charm.land/lipgloss/v2"
 	"golang.org/x/term"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/base/text/emptylist"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/draw/card"
 	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -35,8 +32,6 @@ type Console struct {
 
 	// Page is the page of the dashboard that the streams lead to, or nil for scrolling text.
 	Page Page
-	// InDashboard means that a person has entered the command, but cannot answer its questions.
-	InDashboard bool
 
 	Format  output.Format
 	NoColor bool
@@ -207,17 +202,6 @@ func (c *Console) ReadLine(ctx context.Context) (string, error) {
 		c.nextLine = nil
 	}
 	return line, err
-}
-
-// Confirm asks the user for confirmation on the terminal. Anything but "y" or "yes" means no.
-func (c *Console) Confirm(ctx context.Context, question string) (agreed bool, err error) {
-	if _, ok := Terminal(c.Stdin); !ok {
-		return false, exit.AsUsage(hint.Wrap(errors.New("nothing was removed: cannot ask for confirmation without a terminal"), "add --yes to remove everything listed"))
-	}
-	_, _ = fmt.Fprintf(c.Stderr, "%s [y/N] ", question)
-	line, _ := c.ReadLine(ctx) // the end of the input means no
-	answer := strings.ToLower(strings.TrimSpace(line))
-	return answer == "y" || answer == "yes", ctx.Err()
 }
 
 // Paint colours text for standard output, if it supports colours.

@@ -1,10 +1,12 @@
 package workspace
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
@@ -20,7 +22,7 @@ import (
 
 // Detach heals the active faults of an attached project and removes ddsctl's helpers.
 func (ws *Workspace) Detach(ctx context.Context, lab Lab, options lifecycle.DownOptions, force bool) (DownResult, error) {
-	options.KeepVolumes = false // the only volume is the journal of faults
+	options.KeepVolumes, options.DeleteVolumes = false, false // only the journal of faults goes
 	if !options.DryRun {
 		if err := ws.healAttached(ctx, lab); err != nil {
 			if !force {
@@ -99,6 +101,9 @@ func (ws *Workspace) DownName(ctx context.Context, all []Lab, args []string) (st
 		lab, err := Pick(all, "")
 		return lab.Name, err
 	}
+	if named := slices.IndexFunc(all, func(l Lab) bool { return l.isNamed(args[0]) }); named >= 0 {
+		all = all[named : named+1] // even if only its volumes are left, and a copy is running
+	}
 	lab, err := Pick(all, args[0])
 	if lab.Condition == Foreign {
 		return "", lab.RequireRunning()
@@ -115,18 +120,47 @@ func (ws *Workspace) DownName(ctx context.Context, all []Lab, args []string) (st
 	return args[0], err
 }
 
-// MeansOtherFolder reports whether a command has reached a lab by its name, but is about a project with the same name
-// in another folder. That is the folder in word if word is a path, and otherwise the working directory.
-func (ws *Workspace) MeansOtherFolder(ctx context.Context, lab Lab, word string) bool {
+// HasNamed reports whether a command has named the lab that it has picked to remove. word is its argument, or "".
+//
+// The name of an original does not name its copy. A command without an argument names the only lab, unless LabVariable
+// names another one. If that lab is a user's own project, it must also be the one in the working directory, or be
+// running while the working directory has no project.
+func (ws *Workspace) HasNamed(ctx context.Context, lab Lab, word string) bool {
+	switch {
+	case word != "":
+		return word != lab.Slug || lab.isNamed(word)
+	case ws.DefaultLab != "":
+		return lab.Preferred
+	case lab.Disposable(), lab.Matches("."):
+		return true
+	}
+
+	if files, err := Read(ctx, "."); err == nil {
+		return files.Project.Name == lab.Name
+	}
+
+	return lab.Exists()
+}
+
+// OtherFolder returns the folder that owns a lab's volumes, if a command has reached the lab by its name but is about a
+// project with the same name in another folder. That is the folder in word if word is a path, and otherwise the working
+// directory. In all other cases, it returns "".
+func (ws *Workspace) OtherFolder(ctx context.Context, lab Lab, word string) string {
 	if !LooksLikePath(word) {
 		word = "."
 	}
-	if lab.Source == "" || lab.Matches(word) {
-		return false
+	files, err := Read(ctx, word)
+	if err != nil || files.Project.Name != lab.Name {
+		return ""
 	}
 
-	files, err := Read(ctx, word)
-	return err == nil && files.Project.Name == lab.Name && !sameFolder(files.Source, lab.Source)
+	for _, v := range lab.DeletableVolumes() {
+		if folder := cmp.Or(v.Folder, lab.Source); folder != "" && !sameFolder(files.Source, folder) {
+			return folder
+		}
+	}
+
+	return ""
 }
 
 // sameFolder reports whether two sources of labs are in one folder, even if a symbolic link leads to it.
@@ -136,19 +170,40 @@ func sameFolder(a, b string) bool {
 	return errFirst == nil && errSecond == nil && os.SameFile(first, second)
 }
 
-// DeletableVolumes returns the volumes with a user's data that `lab down` deletes unless it is told to keep them.
-func (l Lab) DeletableVolumes() []userdata.Volume {
-	return userdata.Having(userdata.Volumes(l.State), userdata.Exclusive)
-}
+// isPrivateCopy reports whether the lab is in the sandbox of this command or of another one.
+func (l Lab) isPrivateCopy() bool { return l.private || l.sandbox != "" }
 
-// DownCommand returns the command for hints that removes the lab without deleting a user's data.
-func (l Lab) DownCommand() string {
-	if len(l.DeletableVolumes()) > 0 {
-		return "ddsctl lab down " + l.Name + " --keep-volumes"
+// DataVolumes returns the volumes that hold a user's data. A private copy has none.
+func (l Lab) DataVolumes() []userdata.Volume {
+	if l.isPrivateCopy() {
+		return nil
 	}
 
-	return "ddsctl lab down " + l.Name
+	return userdata.Volumes(l.State)
 }
+
+// WithKeptData handles a lab that is down, and has kept volumes from its time as a teaching lab. If its files now make
+// it a user's own project, WithKeptData returns a lab in which these volumes hold the user's data, and true.
+func (ws *Workspace) WithKeptData(ctx context.Context, l Lab) (Lab, bool) {
+	asUsers := l
+	asUsers.State = userdata.AsUsers(l.State)
+	if l.Exists() || len(asUsers.DataVolumes()) == len(l.DataVolumes()) {
+		return l, false
+	}
+	if files, ok := ws.Definition(ctx, l); !ok || teaches(files) {
+		return l, false
+	}
+
+	return asUsers, true
+}
+
+// DeletableVolumes returns the volumes with a user's data that `lab down --volumes` deletes.
+func (l Lab) DeletableVolumes() []userdata.Volume {
+	return userdata.Having(l.DataVolumes(), userdata.Exclusive)
+}
+
+// DownCommand returns the command that removes the lab, for hints.
+func (l Lab) DownCommand() string { return "ddsctl lab down " + l.Name }
 
 // DownOrDetach takes a lab down. It only detaches from an attached project: the project keeps running, and only
 // ddsctl's helpers are removed.
@@ -161,13 +216,15 @@ func (ws *Workspace) DownOrDetach(ctx context.Context, running []Lab, name strin
 	return ws.Down(ctx, name, options)
 }
 
-// Down removes everything that ddsctl created for a project.
+// Down removes what ddsctl created for a project. A user's volumes stay unless the options say otherwise, and a private
+// copy goes with all its volumes.
 func (ws *Workspace) Down(ctx context.Context, name string, options lifecycle.DownOptions) (DownResult, error) {
 	if _, err := ws.Reach(ctx); err != nil {
 		return DownResult{}, err
 	}
 	name = ws.Sandbox.Name(name)
 	before, _ := ws.client.State(ctx, name) // the launcher reports an error
+	options.Private = options.Private || ws.labFrom(name, before).isPrivateCopy()
 	progress := ws.Progress()
 	result, err := ws.Launcher().Down(ctx, name, options, console.Steps(progress))
 	progress.Close()

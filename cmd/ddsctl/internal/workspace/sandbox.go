@@ -63,25 +63,11 @@ func (ws *Workspace) removeCopies(ctx context.Context) error {
 	return ws.removeImages(ctx, func(ref string) bool { return strings.Contains(ref, ws.Sandbox.Suffix()) })
 }
 
-// volumeRemover is an engine that can delete a volume.
-type volumeRemover interface {
-	RemoveVolume(ctx context.Context, name string) error
-}
-
-// removeCopy also deletes the volumes that Down keeps because it cannot tell who has used them.
+// removeCopy removes a lab of the sandbox with all its volumes.
 func (ws *Workspace) removeCopy(ctx context.Context, name string) error {
 	progress := ws.Progress()
 	defer progress.Close()
-	if _, err := ws.Launcher().Down(ctx, name, lifecycle.DownOptions{}, console.Steps(progress)); err != nil {
-		return err
-	}
-
-	left, err := ws.client.State(ctx, name)
-	if remover, ok := ws.client.(volumeRemover); ok {
-		for _, v := range left.Volumes {
-			err = errors.Join(err, remover.RemoveVolume(ctx, v.Name))
-		}
-	}
+	_, err := ws.Launcher().Down(ctx, name, lifecycle.DownOptions{Private: true}, console.Steps(progress))
 	return err
 }
 

@@ -83,7 +83,7 @@ func attachedLab(ctx context.Context, ws *workspace.Workspace, args []string) (w
 	}
 	if len(list) == 0 {
 		return workspace.Lab{}, hint.Wrap(errors.New("no project is attached"),
-			"to remove a lab with its data, use `ddsctl lab down`")
+			"to remove a lab, use `ddsctl lab down`")
 	}
 	if len(list) == 1 { // even if only its journal is left
 		return list[0], nil

@@ -38,7 +38,7 @@ func TestEveryCommandSaysWhoseGradesChangeAndHasADryRun(t *testing.T) {
 		{"roster --drop ada@example.org", ada + ": out of the exports, with 1 of 1 points"},
 		{"roster --readmit ada@example.org", ada + ": in the exports, with 1 of 1 points"},
 		{"assign --remove week-1", ada + ", " + cy + ": the same points, but of "},
-		{"roster --remove ada@example.org", ada + ": out of the exports"},
+		{"roster --remove ada@example.org --yes", ada + ": out of the exports"},
 	} {
 		before := l.grades()
 		trial := l.ok(append(strings.Fields(step.command), "--dry-run")...)

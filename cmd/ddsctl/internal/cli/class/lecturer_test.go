@@ -140,6 +140,9 @@ func (l *lecturer) choose(list, name, words string) (said string) {
 		}
 		arguments, err := shell.Fields(line, nil)
 		require.NoError(l.t, err)
+		if arguments[2] == "regrade" {
+			arguments = append(arguments, "--yes") // in a terminal, the lecturer would answer its question
+		}
 		said += l.ok(arguments[2:]...)
 	}
 	return said

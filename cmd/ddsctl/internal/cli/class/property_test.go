@@ -112,7 +112,7 @@ func (a *author) randomCommand(random *rand.Rand) []string {
 		{"assign", "--remove", week},
 		{"mark", one(who, "--all"), one("lag/later", "lag/after-save"), one("0", "1"), "--reason", "oral exam"},
 		{"accept", who, "lag/after-save", one("--undo", "--undo=false")},
-		{"regrade", "lag", one("--undo", "--yes", "--yes")},
+		{"regrade", "lag", "--yes", one("--undo", "--undo=false", "--undo=false")},
 		{"roster", one("--drop", "--readmit", "--unmerge"), one(bob, cy)},
 		{"roster", "--merge", cy, ada},
 	}

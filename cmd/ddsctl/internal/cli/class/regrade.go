@@ -32,7 +32,9 @@ under the assignment's rules. That includes answers that arrive later. A wrong
 number becomes right if it is within the new tolerance of the one in your
 answers file.
 
-It shows who gains and who loses. In a terminal, it asks before it changes grades.
+It shows who gains and who loses, and asks before it changes grades. A script
+needs --yes.
+
 It refuses if the choices have changed so that a stored answer would refer to a
 different choice. To accept several choices, write a list: answer: [b, c].
 
@@ -62,8 +64,7 @@ func classRegrade(ctx context.Context, con *console.Console, o classRegradeOptio
 		return err
 	}
 	defer c.Close()
-	_, terminal := console.Terminal(con.Stdin)
-	ask := terminal && !o.yes && !o.DryRun
+	ask := !o.yes && !o.DryRun
 	first := o.RegradeRequest
 	first.DryRun = o.DryRun || ask
 	report, err := c.Regrade(ctx, first)
@@ -78,7 +79,8 @@ func classRegrade(ctx context.Context, con *console.Console, o classRegradeOptio
 		return nil
 	}
 	if ask {
-		if agreed, err := con.Confirm(ctx, gainsAndLosses(report)+"; continue?"); err != nil || !agreed {
+		agreed, err := con.Confirm(ctx, gainsAndLosses(report)+"; continue?", "add --yes to change the grades")
+		if err != nil || !agreed {
 			return err
 		}
 		if report, err = c.Regrade(ctx, o.RegradeRequest); err != nil {

@@ -174,7 +174,7 @@ func changeRoster(ctx context.Context, con *console.Console, c *client.Client, o
 	if err != nil {
 		return err
 	}
-	change := rosterChange{con, c, view, o.yes}
+	change := rosterChange{con, c, view, o.yes || o.dryRun}
 	switch {
 	case len(o.rename) > 0:
 		return change.rename(ctx, o.rename, args)

@@ -48,12 +48,12 @@ func eachNamed(view board.View, names []string) (rows []board.Row, err error) {
 	return rows, nil
 }
 
-// agreed asks a question if there is a terminal.
+// agreed asks a question, unless --yes has answered it.
 func (r rosterChange) agreed(ctx context.Context, question string) (bool, error) {
-	if _, terminal := console.Terminal(r.con.Stdin); !terminal || r.yes {
+	if r.yes {
 		return true, nil
 	}
-	return r.con.Confirm(ctx, question)
+	return r.con.Confirm(ctx, question, "add --yes to remove the students and everything they submitted")
 }
 
 func (r rosterChange) rename(ctx context.Context, old, names []string) error {

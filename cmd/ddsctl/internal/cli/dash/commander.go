@@ -28,7 +28,6 @@ type Executor func(ctx context.Context, config workspace.Config, con *console.Co
 func plainConsole(out io.Writer) *console.Console {
 	con := console.New(strings.NewReader(""), out, out)
 	con.NoColor = true
-	con.InDashboard = true
 	return con
 }
 

@@ -58,7 +58,7 @@ func doctorFix(ctx context.Context, ws *workspace.Workspace, o fixOptions) error
 		return err
 	}
 	if !o.yes {
-		if agreed, err := ws.Confirm(ctx, "Remove all of this?"); !agreed {
+		if agreed, err := ws.Confirm(ctx, "Remove all of this?", "add --yes to remove everything listed"); !agreed {
 			return err
 		}
 	}

@@ -14,7 +14,6 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 )
 
@@ -25,37 +24,44 @@ type downOptions struct {
 	deleteVolumes bool // the user has decided, so there is no question
 	dryRun        bool
 	timeout       time.Duration
+	grace         *time.Duration // the timeout, if it was given
 }
 
 func newDownCommand(ws *workspace.Workspace) *cobra.Command {
 	var o downOptions
 	cmd := &cobra.Command{
 		Use:   "down [LAB|DIR]",
-		Short: "Remove a running lab with its containers, networks and volumes",
-		Long: `Removes everything that ddsctl created for a lab, and nothing else. It also
-works if the lab was interrupted while it was starting, or if its folder is
-gone. An attached project is only detached, and keeps running. Only root can
-remove the lab of another user.
+		Short: "Remove a lab's containers and networks",
+		Long: `Removes the containers and networks that ddsctl created for a lab, and nothing
+else. It also works if the lab was interrupted while it was starting, or if its
+folder is gone. An attached project is only detached, and keeps running. Only
+root can remove the lab of another user.
 
-For a project of your own, ddsctl names the volumes in a terminal, and asks
-before it deletes them, unless you add --volumes. In a script, it deletes them
-without asking, unless they were kept by an earlier "lab down". It never deletes
-volumes that belong to another folder, or that Docker Compose has taken over.
+A teaching lab goes with its volumes. The volumes of your own project stay,
+unless you add --volumes or answer yes in a terminal. ddsctl never deletes
+volumes that belong to another folder, or that Docker Compose created or is
+using.
 
-If LAB is running only under another name, ddsctl asks for confirmation in a
-terminal.`,
+If LAB is running only under another name, ddsctl asks before it removes that
+copy. In a script, name the copy.`,
 		Example: `  ddsctl lab down                     the only running lab
   ddsctl lab down sharded-redis
   ddsctl lab down --all               all your labs
-  ddsctl lab down --keep-volumes      keep its data for next time`,
-		Args:              command.Positional(cobra.MaximumNArgs(1)),
+  ddsctl lab down shop --volumes      delete your project's data, too`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if o.deleteVolumes && o.keepVolumes {
+				return exit.Usagef("use either --volumes or --keep-volumes, not both")
+			}
+			return command.Positional(cobra.MaximumNArgs(1))(cmd, args)
+		},
 		ValidArgsFunction: command.CompleteLab(ws),
 		SuggestFor:        []string{"stop", "rm", "remove", "delete", "destroy"},
 		RunE:              func(cmd *cobra.Command, args []string) error { return labDown(cmd.Context(), ws, cmd, o, args) },
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&o.all, "all", false, "remove all your labs, running or stopped")
-	flags.BoolVar(&o.keepVolumes, "keep-volumes", false, "do not remove the lab's volumes")
+	flags.BoolVar(&o.keepVolumes, "keep-volumes", false, "keep the volumes without asking, even in a teaching lab")
+	flags.BoolVarP(&o.deleteVolumes, "volumes", "v", false, "delete your project's volumes and data without asking")
 	flags.BoolVar(&o.dryRun, "dry-run", false, "show what would be removed, without removing anything")
 	flags.DurationVar(&o.timeout, "timeout", 0, "how long containers may take to stop before they are killed, such as 10s (default: their own stop_grace_period, or a short time)")
 	command.FormatFlag(cmd, ws.Console)
@@ -73,7 +79,9 @@ func labDown(ctx context.Context, ws *workspace.Workspace, cmd *cobra.Command, o
 	if len(args) > 0 {
 		o.word = args[0]
 	}
-	o.deleteVolumes = cmd.Flags().Changed("volumes")
+	if cmd.Flags().Changed("timeout") {
+		o.grace = &o.timeout
+	}
 
 	all, err := ws.Labs(ctx)
 	if err != nil {
@@ -88,20 +96,14 @@ func labDown(ctx context.Context, ws *workspace.Workspace, cmd *cobra.Command, o
 		}
 		names, unsure = []string{name}, err
 	}
-	options := lifecycle.DownOptions{DryRun: o.dryRun}
-	if cmd.Flags().Changed("timeout") {
-		options.Grace = &o.timeout
-	}
 	results, failed := []workspace.DownResult{}, error(nil)
 	for _, name := range names {
 		lab, err := wholeLab(ctx, ws, own, name)
 		if err != nil {
 			return err
 		}
-		if err := confirmCopy(ctx, ws, o, lab); err != nil {
-			return err
-		}
-		if options.KeepVolumes, err = keepsVolumes(ctx, ws, o, lab); err != nil {
+		lab, options, err := decide(ctx, ws, o, lab)
+		if err != nil {
 			return err
 		}
 
@@ -142,7 +144,7 @@ func wholeLab(ctx context.Context, ws *workspace.Workspace, labs []workspace.Lab
 
 	lab := labs[i]
 	ws.SayOwner(lab)
-	if len(userdata.Volumes(lab.State)) == 0 {
+	if len(lab.DataVolumes()) == 0 {
 		return lab, nil
 	}
 
@@ -155,14 +157,38 @@ func wholeLab(ctx context.Context, ws *workspace.Workspace, labs []workspace.Lab
 	return lab, err
 }
 
-// confirmCopy asks in a terminal before a lab is removed that the user has named only by its original.
-func confirmCopy(ctx context.Context, ws *workspace.Workspace, o downOptions, lab workspace.Lab) error {
-	byOriginal := o.word != "" && o.word == lab.Slug && o.word != lab.Name
-	if !canAsk(ws) || !byOriginal || o.dryRun || lab.Attached() {
+// decide asks the questions about a lab, and returns how it is to be removed.
+func decide(
+	ctx context.Context, ws *workspace.Workspace, o downOptions, lab workspace.Lab,
+) (_ workspace.Lab, options lifecycle.DownOptions, err error) {
+	lab, wasTeaching := ws.WithKeptData(ctx, lab)
+	if err := confirmUnnamed(ctx, ws, o, lab); err != nil {
+		return lab, options, err
+	}
+
+	options = lifecycle.DownOptions{DryRun: o.dryRun, Grace: o.grace}
+	options.DeleteVolumes, err = deletesVolumes(ctx, ws, o, lab)
+	options.KeepVolumes = o.keepVolumes || (wasTeaching && !options.DeleteVolumes)
+
+	return lab, options, err
+}
+
+// confirmUnnamed asks before a lab is removed that the command has not named. Detaching needs no confirmation.
+func confirmUnnamed(ctx context.Context, ws *workspace.Workspace, o downOptions, lab workspace.Lab) error {
+	onlyDataIsLeft := !lab.Exists() && len(lab.DeletableVolumes()) > 0 // which has a question of its own
+	harmless := lab.Name == "" || lab.Attached() || o.dryRun || (onlyDataIsLeft && !o.deleteVolumes)
+	if harmless || o.all || ws.HasNamed(ctx, lab, o.word) {
 		return nil
 	}
 
-	agreed, err := ws.Confirm(ctx, fmt.Sprintf("No lab of yours is named %s. Remove its copy %s?", lab.Slug, lab.Name))
+	question := fmt.Sprintf("Your only lab is %s. Remove it?", lab.Name)
+	instead := fmt.Sprintf("your only lab is %s; to remove it, name it: `%s`", lab.Name, lab.DownCommand())
+	if o.word != "" {
+		question = fmt.Sprintf("No lab of yours is named %s. Remove its copy %s?", o.word, lab.Name)
+		instead = fmt.Sprintf("no lab of yours is named %s; to remove its copy: `%s`", o.word, lab.DownCommand())
+	}
+
+	agreed, err := ws.Confirm(ctx, question, instead)
 	if err != nil || agreed {
 		return err
 	}

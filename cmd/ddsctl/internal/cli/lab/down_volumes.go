@@ -9,29 +9,26 @@ import (
 	"github.com/ddsctl/ddsctl/internal/userdata"
 )
 
-const unwatched = "ddsctl cannot tell who has used them while the project was down"
-
-// keepsVolumes decides whether `lab down` keeps the volumes that it could delete. For a user's own project, it asks in
-// a terminal.
-func keepsVolumes(ctx context.Context, ws *workspace.Workspace, o downOptions, lab workspace.Lab) (bool, error) {
+// deletesVolumes decides whether `lab down` deletes a user's volumes: only after --volumes or a yes.
+func deletesVolumes(ctx context.Context, ws *workspace.Workspace, o downOptions, lab workspace.Lab) (bool, error) {
 	volumes := lab.DeletableVolumes()
-	switch {
-	case o.keepVolumes || len(volumes) == 0:
-		return o.keepVolumes, nil
-	case !o.all && ws.MeansOtherFolder(ctx, lab, o.word):
-		ws.Say("%s was started from another folder, %s, so its volumes stay", lab.Name, lab.Source)
-		ws.Say("to delete them with their data, run `ddsctl lab down %s --volumes` outside this folder", lab.Name)
-		return true, nil
-	case o.deleteVolumes:
+	if o.keepVolumes || len(volumes) == 0 {
 		return false, nil
-	case ws.InDashboard:
-		ws.Say("the volumes of %s stay; `ddsctl lab down %[1]s --volumes` deletes them with their data", lab.Name)
+	}
+
+	deletion := "`" + lab.DownCommand() + " --volumes`"
+	if folder := ws.OtherFolder(ctx, lab, o.word); folder != "" && !o.all {
+		ws.Say("the volumes of %s stay: they belong to another folder, %s", lab.Name, folder)
+		ws.Say("to delete them with their data, run %s outside this folder", deletion)
+		return false, nil
+	}
+
+	instead := deletion + " deletes them with their data"
+	switch {
+	case o.deleteVolumes:
 		return true, nil
-	case !canAsk(ws) && userdata.Unwatched(lab.State):
-		ws.Say("the volumes of %s stay: %s", lab.Name, unwatched)
-		ws.Say("`ddsctl lab down %s --volumes` deletes them with their data", lab.Name)
-		return true, nil
-	case o.dryRun || !canAsk(ws):
+	case o.dryRun, !ws.CanAsk():
+		ws.Say("the volumes of %s stay; %s", lab.Name, instead)
 		return false, nil
 	}
 
@@ -39,21 +36,12 @@ func keepsVolumes(ctx context.Context, ws *workspace.Workspace, o downOptions, l
 	for _, v := range volumes {
 		ws.Say("  %s", describe(v))
 	}
-	if userdata.Unwatched(lab.State) {
-		ws.Say("%s.", unwatched)
-	}
-	agreed, err := ws.Confirm(ctx, "Delete this data, too?")
+	agreed, err := ws.Confirm(ctx, "Delete this data, too?", instead)
 	if err == nil && !agreed {
 		ws.Say("the data stays for the next `ddsctl lab up`")
 	}
 
-	return !agreed, err
-}
-
-func canAsk(ws *workspace.Workspace) bool {
-	_, canAnswer := console.Terminal(ws.Stdin)
-	_, canSee := console.Terminal(ws.Stderr)
-	return canAnswer && canSee
+	return agreed, err
 }
 
 func describe(v userdata.Volume) string {
@@ -67,12 +55,12 @@ func describe(v userdata.Volume) string {
 // sayProtected names the volumes that `lab down` never deletes, with the reason.
 func sayProtected(ws *workspace.Workspace, lab workspace.Lab, dryRun bool) {
 	var names []string
-	for _, v := range userdata.Volumes(lab.State) {
+	for _, v := range lab.DataVolumes() {
 		switch v.Use {
 		case userdata.OtherFolder:
 			ws.Say("volume %s stays: it was created for another folder, %s", v.Name, v.Folder)
 		case userdata.Shared:
-			ws.Say("volume %s stays: Docker Compose may have used it", v.Name)
+			ws.Say("volume %s stays: Docker Compose has taken the project over", v.Name)
 		default:
 			continue
 		}

@@ -11,22 +11,22 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
-func TestTheDashboardDeletesAUsersVolumesOnlyOnRequest(t *testing.T) {
+func TestWithoutATerminalAUsersVolumesGoOnlyOnRequest(t *testing.T) {
 	labels := map[string]string{engine.LabelLab: "shop", engine.LabelSource: t.TempDir()}
 	shop := workspace.Lab{Name: "shop", State: engine.State{
 		Containers: []engine.Container{{Labels: labels}},
 		Volumes:    []engine.Volume{{Name: "shop_data", Key: "data", Labels: labels}},
 	}}
 
-	var out strings.Builder
-	con := console.New(strings.NewReader(""), &out, &out)
-	con.InDashboard = true
-	ws := workspace.New(workspace.Config{}, con)
+	for _, o := range []downOptions{
+		{word: "shop"}, {all: true}, {dryRun: true}, {deleteVolumes: true}, {all: true, deleteVolumes: true},
+	} {
+		var out strings.Builder
+		ws := workspace.New(workspace.Config{}, console.New(strings.NewReader("y\n"), &out, &out))
 
-	for _, requested := range []bool{false, true} {
-		keep, err := keepsVolumes(t.Context(), ws, downOptions{deleteVolumes: requested}, shop)
+		deletes, err := deletesVolumes(t.Context(), ws, o, shop)
 		require.NoError(t, err)
-		require.Equal(t, !requested, keep)
+		require.Equal(t, o.deleteVolumes, deletes)
+		require.Equal(t, !deletes, strings.Contains(out.String(), "`ddsctl lab down shop --volumes` deletes them"))
 	}
-	require.Contains(t, out.String(), "`ddsctl lab down shop --volumes` deletes them with their data")
 }

@@ -12,7 +12,7 @@ import (
 
 // CanReplace reports whether a command that has failed can offer a lab's recording instead. Scripts get the error.
 func CanReplace(con *console.Console, failure error, slug string) bool {
-	return exit.Code(failure) == exit.Unreachable && con.FullScreen() && Has(slug)
+	return exit.Code(failure) == exit.Unreachable && con.FullScreen() && con.CanAsk() && Has(slug)
 }
 
 // ForLiveLabs is the last line of a command that has shown a recording because it has found no engine.

@@ -89,8 +89,8 @@ func (l *runningLab) takeOver(ctx context.Context, files *labs.Lab) error {
 		}
 		_ = opened.Close()
 	}
-	_, canAsk := console.Terminal(l.ws.Stdin)
-	l.replaced, err = mayReplace(ctx, l.ws.Console, canAsk || l.ws.Page != nil, running, files)
+	canAsk := l.ws.CanAsk() || l.ws.Page != nil
+	l.replaced, err = mayReplace(ctx, l.ws.Console, canAsk, running, files)
 	return err
 }
 
@@ -98,7 +98,7 @@ func (l *runningLab) takeOver(ctx context.Context, files *labs.Lab) error {
 var errDeclined = errors.New("the running lab stays as it is")
 
 // mayReplace tells the learner if a case needs other files or another variant than those that are running, and asks
-// for consent if it can. It then returns the request that brings the running lab back.
+// for consent. It then returns the request that brings the running lab back.
 func mayReplace(
 	ctx context.Context, con *console.Console, canAsk bool, running workspace.Lab, files *labs.Lab,
 ) (*workspace.Request, error) {
@@ -110,12 +110,15 @@ func mayReplace(
 	if running.Source == files.Source {
 		what = "another variant than the incident needs"
 	}
+	if !canAsk {
+		return nil, console.CannotAsk(fmt.Sprintf("%s is running %s; remove it first with `%s`",
+			running.Name, what, running.DownCommand()))
+	}
+
 	con.Say("%s is running %s. It is replaced until the incident ends; nodes that differ lose their data.",
 		running.Name, what)
-	if canAsk {
-		if line, err := con.Ask(ctx, "[Enter: continue, q: stop] "); err != nil || strings.TrimSpace(line) != "" {
-			return nil, errDeclined
-		}
+	if line, err := con.Ask(ctx, "[Enter: continue, q: stop] "); err != nil || strings.TrimSpace(line) != "" {
+		return nil, errDeclined
 	}
 	return &back, nil
 }

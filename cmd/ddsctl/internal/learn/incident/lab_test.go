@@ -31,10 +31,12 @@ func TestOtherFilesAreReplacedOnlyWithConsentAndComeBack(t *testing.T) {
 	_, _, err = replace(labs.SourceCatalogue, "big", "q\n")
 	require.ErrorIs(t, err, errDeclined)
 
-	for _, line := range []string{"\n", ""} {
-		back, shown, err = replace("my-shop", "", line)
-		require.NoError(t, err)
-		require.Equal(t, "my-shop", back.Ref)
-		require.Contains(t, shown, "until the incident ends")
-	}
+	back, shown, err = replace("my-shop", "", "\n")
+	require.NoError(t, err)
+	require.Equal(t, "my-shop", back.Ref)
+	require.Contains(t, shown, "until the incident ends")
+
+	back, _, err = replace("my-shop", "", "")
+	require.ErrorContains(t, err, "cannot ask for confirmation")
+	require.Nil(t, back)
 }

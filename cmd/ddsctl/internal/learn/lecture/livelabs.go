@@ -109,10 +109,10 @@ func (ls *liveLabs) borrow(ctx context.Context, ownedBefore []string) (owned []s
 }
 
 func (ls *liveLabs) ask(ctx context.Context, name, question string) error {
-	agreed, err := ls.ws.Confirm(ctx, name+" "+question)
+	removal := fmt.Sprintf("remove it with `ddsctl lab down %s`", name)
+	agreed, err := ls.ws.Confirm(ctx, name+" "+question, removal)
 	if err == nil && !agreed {
-		err = hint.Wrap(fmt.Errorf("%s is in use", name),
-			"answer y, or remove it and its data with `ddsctl lab down %s`", name)
+		err = hint.Wrap(fmt.Errorf("%s is in use", name), "answer y, or %s", removal)
 	}
 	return err
 }

@@ -195,7 +195,7 @@ func (l *lecture) offerToResume(ctx context.Context, con *console.Console) error
 	var agreed bool
 	if l.now().Sub(s.Time) < sameSitting {
 		agreed = con.Propose(ctx, question)
-	} else if agreed, err = con.Confirm(ctx, question); err != nil {
+	} else if agreed, err = con.Confirm(ctx, question, "run the lecture without redirecting it"); err != nil {
 		return err
 	}
 
