@@ -92,29 +92,29 @@ func Resources(s types.ServiceConfig) ResourceRequirements {
 	return r
 }
 
-// Security returns the security context of a service's container, or nil if the service does not restrict it. unsaid
-// lists settings that Kubernetes does not support.
+// Security returns the security context of a service's container. unsaid lists settings that Kubernetes does not
+// support.
 func Security(s types.ServiceConfig) (_ *SecurityContext, unsaid []string) {
 	c := &SecurityContext{}
 	yes, no := true, false
 	if s.Privileged {
 		c.Privileged = &yes
+	} else { // Docker filters system calls by default, and Kubernetes does not
+		c.SeccompProfile = &SeccompProfile{Type: SeccompRuntimeDefault}
 	}
 	if s.ReadOnly {
 		c.ReadOnlyRootFilesystem = &yes
 	}
 	for _, option := range s.SecurityOpt {
-		if strings.HasPrefix(option, "no-new-privileges") && !strings.HasSuffix(option, "false") {
-			c.AllowPrivilegeEscalation = &no
-		} else {
+		switch {
+		case !forbidsNewPrivileges(option):
 			unsaid = append(unsaid, fmt.Sprintf("security_opt %s is not supported and was left out", option))
+		case !escalates(s):
+			c.AllowPrivilegeEscalation = &no
 		}
 	}
 	if len(s.CapAdd)+len(s.CapDrop) > 0 {
 		c.Capabilities = &Capabilities{Add: capabilities(s.CapAdd), Drop: capabilities(s.CapDrop)}
-		if slices.Contains(c.Capabilities.Add, "SYS_ADMIN") {
-			c.AllowPrivilegeEscalation = nil // the two contradict each other
-		}
 	}
 	if s.User != "" {
 		user, group, grouped := strings.Cut(s.User, ":")
@@ -131,10 +131,16 @@ func Security(s types.ServiceConfig) (_ *SecurityContext, unsaid []string) {
 			unsaid = append(unsaid, fmt.Sprintf("user %s is a name, but Kubernetes needs a number: the image's own user is used", s.User))
 		}
 	}
-	if *c == (SecurityContext{}) {
-		return nil, unsaid
-	}
 	return c, unsaid
+}
+
+func forbidsNewPrivileges(option string) bool {
+	return strings.HasPrefix(option, "no-new-privileges") && !strings.HasSuffix(option, "false")
+}
+
+// escalates reports whether Kubernetes always lets a service's container gain privileges.
+func escalates(s types.ServiceConfig) bool {
+	return s.Privileged || slices.Contains(capabilities(s.CapAdd), "SYS_ADMIN")
 }
 
 func capabilities(names []string) []Capability {

@@ -23,6 +23,7 @@ type Container struct {
 const (
 	PullIfNotPresent = "IfNotPresent"
 	PullAlways       = "Always"
+	PullNever        = "Never"
 )
 
 // Protocol is TCP or UDP.
@@ -114,13 +115,22 @@ type TCPSocketAction struct {
 
 // SecurityContext restricts what a container may do.
 type SecurityContext struct {
-	Capabilities             *Capabilities `json:"capabilities,omitempty"`
-	Privileged               *bool         `json:"privileged,omitempty"`
-	RunAsUser                *int64        `json:"runAsUser,omitempty"`
-	RunAsGroup               *int64        `json:"runAsGroup,omitempty"`
-	ReadOnlyRootFilesystem   *bool         `json:"readOnlyRootFilesystem,omitempty"`
-	AllowPrivilegeEscalation *bool         `json:"allowPrivilegeEscalation,omitempty"`
+	Capabilities             *Capabilities   `json:"capabilities,omitempty"`
+	Privileged               *bool           `json:"privileged,omitempty"`
+	RunAsUser                *int64          `json:"runAsUser,omitempty"`
+	RunAsGroup               *int64          `json:"runAsGroup,omitempty"`
+	ReadOnlyRootFilesystem   *bool           `json:"readOnlyRootFilesystem,omitempty"`
+	AllowPrivilegeEscalation *bool           `json:"allowPrivilegeEscalation,omitempty"`
+	SeccompProfile           *SeccompProfile `json:"seccompProfile,omitempty"`
 }
+
+// SeccompProfile selects the system calls that a container may use.
+type SeccompProfile struct {
+	Type string `json:"type"`
+}
+
+// SeccompRuntimeDefault is the default profile of the machine's container runtime.
+const SeccompRuntimeDefault = "RuntimeDefault"
 
 // Capability is the name of a capability, without CAP_.
 type Capability string

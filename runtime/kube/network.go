@@ -18,8 +18,9 @@ type ServiceSpec struct {
 
 // Values in a ServiceSpec.
 const (
-	ClusterIPNone       = "None" // the name resolves to the Pods' own addresses
-	ServiceTypeNodePort = "NodePort"
+	ClusterIPNone        = "None" // the name resolves to the Pods' own addresses
+	ServiceTypeClusterIP = "ClusterIP"
+	ServiceTypeNodePort  = "NodePort"
 )
 
 // ServicePort is a port of a Service.
@@ -60,7 +61,8 @@ type NetworkPolicyIngressRule struct {
 
 // NetworkPolicyEgressRule allows connections to peers.
 type NetworkPolicyEgressRule struct {
-	To []NetworkPolicyPeer `json:"to,omitempty"`
+	Ports []NetworkPolicyPort `json:"ports,omitempty"`
+	To    []NetworkPolicyPeer `json:"to,omitempty"`
 }
 
 // NetworkPolicyPort is an allowed port.
@@ -71,5 +73,6 @@ type NetworkPolicyPort struct {
 
 // NetworkPolicyPeer selects allowed peers.
 type NetworkPolicyPeer struct {
-	PodSelector *LabelSelector `json:"podSelector,omitempty"`
+	PodSelector       *LabelSelector `json:"podSelector,omitempty"`
+	NamespaceSelector *LabelSelector `json:"namespaceSelector,omitempty"`
 }

@@ -40,8 +40,8 @@ import (
 
 // Options select the cluster.
 type Options struct {
-	// Context is the name of a context in the user's kubeconfig. "" means the current one. As with kubectl, KUBECONFIG
-	// is the path of the file.
+	// Context is the name of a context in the user's kubeconfig. As with kubectl, KUBECONFIG is the path of the file.
+	// "" means the current context, but only if its cluster is local: otherwise New or Ping returns ErrNotLocal.
 	Context string
 	// Registry is the prefix for the names of images that are not in a public registry (ddsctl/NAME), for example
 	// registry.example.org/labs. "" means that these images are already on the cluster's nodes, for example because of
@@ -55,6 +55,7 @@ type Client struct {
 	api      *rest.RESTClient
 	base     *url.URL
 	context  string
+	named    bool // the user has named the context
 	registry string
 
 	pingTimeout time.Duration
@@ -75,15 +76,24 @@ func New(options Options) (*Client, error) {
 		return nil, hint.Wrap(fmt.Errorf("%w: read the kubeconfig: %w", engine.ErrUnreachable, err),
 			"`kubectl config get-contexts` lists the clusters; select one with `kubectl config use-context NAME` or --host NAME")
 	}
+
+	if c.named = options.Context != ""; !c.named {
+		if err := c.checkLocalServer(); err != nil {
+			return nil, err
+		}
+	}
 	return c, nil
 }
+
+// ownPod stands for the context of a process that runs in a cluster without a kubeconfig.
+const ownPod = "in this Pod"
 
 // configure prepares the requests to the cluster of a context.
 func (c *Client) configure(context string) (err error) {
 	if c.config, c.context, err = access.Load(context); err != nil {
 		return err
 	}
-	c.context = cmp.Or(c.context, "in this Pod")
+	c.context = cmp.Or(c.context, ownPod)
 	scheme := runtime.NewScheme() // client-go only decodes errors; the objects are those of package kube
 	scheme.AddUnversionedTypes(metav1.Unversioned, &metav1.Status{})
 	c.config.NegotiatedSerializer = serializer.NewCodecFactory(scheme).WithoutConversion()
@@ -121,12 +131,15 @@ type version struct {
 }
 
 // Ping checks whether the cluster responds. If it does not, the error wraps engine.ErrUnreachable or
-// engine.ErrPermission.
+// engine.ErrPermission. If the cluster was not named and its machines are hosted, the error wraps ErrNotLocal.
 func (c *Client) Ping(ctx context.Context) error {
 	asking, cancel := context.WithTimeout(ctx, c.pingTimeout)
 	defer cancel()
 
 	_, err := c.version(asking)
+	if err == nil && !c.named {
+		err = c.checkLocalMachines(asking)
+	}
 	switch {
 	case err == nil, ctx.Err() != nil, errors.Is(err, engine.ErrUnreachable):
 		return err
@@ -147,7 +160,8 @@ type nodes struct {
 	Items []struct {
 		kube.ObjectMeta `json:"metadata"`
 		Spec            struct {
-			Taints []taint `json:"taints"`
+			Taints     []taint `json:"taints"`
+			ProviderID string  `json:"providerID"`
 		} `json:"spec"`
 		Status struct {
 			Addresses []struct {

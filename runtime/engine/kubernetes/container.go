@@ -171,15 +171,21 @@ func (c *Client) running(ctx context.Context, at objectID, before kube.Pod) erro
 
 // finals contains the reasons that waiting does not resolve, each with a hint.
 var finals = map[string]string{
-	"ImagePullBackOff":           noImage,
-	"ErrImageNeverPull":          noImage,
+	"ImagePullBackOff":           pullFailed,
+	"ErrImageNeverPull":          notLoaded,
 	"InvalidImageName":           "fix the name of the image in compose.yaml",
 	"CreateContainerConfigError": "the service needs something that the image or the cluster does not allow, for example to run as root: check `user` in compose.yaml",
 	"CreateContainerError":       "check the service's command and mounts in compose.yaml",
 	"RunContainerError":          "check the service's command in compose.yaml",
 }
 
-const noImage = "the nodes must be able to pull the image. ddsctl's own images are not in any registry: `ddsctl image load LAB` copies them to the nodes, or to the registry in DDSCTL_REGISTRY; see docs/kubernetes.md"
+// Hints for an image that a machine does not have.
+const (
+	pullFailed = "the machines must be able to pull the image: check its name and its registry. " +
+		"`ddsctl image load LAB` pushes ddsctl's own images to the registry in DDSCTL_REGISTRY"
+	notLoaded = "this image is never pulled, so load it into the cluster. `ddsctl image load LAB` copies ddsctl's " +
+		"own images to the machines, or to the registry in DDSCTL_REGISTRY; see docs/kubernetes.md"
+)
 
 // hindrance returns the reason why a Pod is not running yet.
 func hindrance(pod kube.Pod) (reason, said string) {

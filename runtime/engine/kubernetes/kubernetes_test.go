@@ -213,8 +213,22 @@ func TestWhatAClusterCannotDoIsRefusedByName(t *testing.T) {
 	require.Empty(t, projects, "nothing was made")
 }
 
+func TestAMissingImageOfDdsctlIsNotPulled(t *testing.T) {
+	c := inCluster(t)
+	absent := spec("absent", func(s *engine.ContainerSpec) {
+		s.Service.Image, s.Service.PullPolicy, s.Networks = kubetest.AbsentImage, types.PullPolicyAlways, nil
+	})
+	id, err := c.CreateContainer(t.Context(), absent)
+	require.NoError(t, err)
+
+	err = c.StartContainer(t.Context(), id)
+	require.NoError(t, c.RemoveContainer(t.Context(), id))
+	require.ErrorContains(t, err, "ErrImageNeverPull")
+	require.Contains(t, hint.Of(err), "ddsctl image load")
+}
+
 func TestAClusterThatDoesNotAnswerIsUnreachable(t *testing.T) {
-	c := connect(t, kubetest.Config(t, "http://127.0.0.1:1", ""))
+	c := connect(t, kubetest.Config(t, "https://127.0.0.1:1", ""))
 	err := c.Ping(t.Context())
 	require.ErrorIs(t, err, engine.ErrUnreachable)
 	require.Contains(t, hint.Of(err), "--context test")

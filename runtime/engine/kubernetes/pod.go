@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"net/netip"
 	"path"
 	"strconv"
 	"strings"
@@ -41,12 +40,11 @@ func translate(namespace, registry, key string, spec engine.ContainerSpec) made 
 	m.Annotations[noteID] = key
 	no := false
 	security, _ := kube.Security(s)
-	container := kube.Container{Name: short(cmp.Or(s.Name, "container")), Image: imageName(registry, s.Image), ImagePullPolicy: kube.PullIfNotPresent,
+	image := imageName(registry, s.Image)
+	container := kube.Container{Name: short(cmp.Or(s.Name, "container")),
+		Image: image, ImagePullPolicy: kube.PullPolicy(image, s.PullPolicy),
 		Command: kube.Literals(s.Entrypoint), Args: kube.Literals(s.Command), Env: kube.Environment(s.Environment), WorkingDir: s.WorkingDir,
 		Stdin: s.StdinOpen, TTY: s.Tty, Resources: resources(s), SecurityContext: security, ReadinessProbe: readiness(s.HealthCheck)}
-	if s.PullPolicy == types.PullPolicyAlways {
-		container.ImagePullPolicy = kube.PullAlways
-	}
 	pod := kube.PodSpec{AutomountServiceAccountToken: &no, EnableServiceLinks: &no, RestartPolicy: restartPolicy(s),
 		SchedulingGates: []kube.PodSchedulingGate{{Name: gate}}}
 	if s.Hostname != "" {
@@ -238,12 +236,11 @@ func isSecret(s types.ServiceConfig, file string) bool {
 	return false
 }
 
-// open returns the ports that a container publishes on more than the loopback address. In Compose, a port published on
-// 127.0.0.1 is only meant for this machine, but in a cluster, everyone who reaches a node could use it.
+// open returns the ports that a container publishes on all addresses. The others are forwarded.
 func open(s types.ServiceConfig) []types.ServicePortConfig {
 	var list []types.ServicePortConfig
 	for _, p := range s.Ports {
-		if address, err := netip.ParseAddr(p.HostIP); err != nil || !address.IsLoopback() {
+		if kube.AllAddresses(p.HostIP) {
 			list = append(list, p)
 		}
 	}

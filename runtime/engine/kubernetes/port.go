@@ -15,13 +15,13 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
-// forwarded returns the TCP ports that a service publishes on a loopback address. If the service leaves the number open,
-// it chooses one that is free on this machine.
+// forwarded returns the TCP ports that a service publishes on one address of this machine, such as 127.0.0.1. If the
+// service leaves the number open, it chooses one that is free.
 func forwarded(ctx context.Context, s types.ServiceConfig) ([]engine.Port, error) {
 	var ports []engine.Port
 	for _, p := range s.Ports {
 		address, err := netip.ParseAddr(p.HostIP)
-		if err != nil || !address.IsLoopback() || cmp.Or(p.Protocol, "tcp") != "tcp" {
+		if err != nil || address.IsUnspecified() || cmp.Or(p.Protocol, "tcp") != "tcp" {
 			continue
 		}
 		number, _ := strconv.Atoi(p.Published)

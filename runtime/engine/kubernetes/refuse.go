@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/compose-spec/compose-go/v2/types"
+
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/kube"
@@ -45,9 +47,27 @@ func (*Client) Unsupported(containers []engine.ContainerSpec, networks []engine.
 	return slices.DeleteFunc(all, func(err error) bool { return err == nil })
 }
 
+// Losses returns one line for each restriction of a project that does not hold when it runs in a cluster.
+func Losses(project *types.Project) []string {
+	losses := kube.LossesOf(project)
+	for name, s := range project.Services {
+		if len(s.Sysctls) > 0 {
+			losses.Add(name, "sysctls: the machine's defaults apply")
+		}
+
+		hasOwner := func(uid, gid string) bool { return cmp.Or(uid, "0") != "0" || cmp.Or(gid, "0") != "0" }
+		if slices.ContainsFunc(s.Configs, func(f types.ServiceConfigObjConfig) bool { return hasOwner(f.UID, f.GID) }) {
+			losses.Add(name, "mode of configs with a uid or gid: every user of the container can read them")
+		}
+		if slices.ContainsFunc(s.Secrets, func(f types.ServiceSecretConfig) bool { return hasOwner(f.UID, f.GID) }) {
+			losses.Add(name, "mode of secrets with a uid or gid: every user of the container can read them")
+		}
+	}
+	return losses.Lines()
+}
+
 // refuse returns an error if a cluster cannot run the container as specified. It ignores settings that only limit or
-// tune the container (pids_limit, ulimits, logging, init). These are controlled by the nodes, as docs/kubernetes.md
-// explains.
+// tune the container, which Losses reports.
 func refuse(spec engine.ContainerSpec) error {
 	s := spec.Service
 	no := func(next, format string, args ...any) error {

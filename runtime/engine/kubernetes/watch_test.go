@@ -12,7 +12,7 @@ import (
 )
 
 func TestADeletionIsNoticedAfterTheServerHasForgottenIt(t *testing.T) {
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch query := r.URL.Query(); {
 		case !query.Has("watch"):
 			_, _ = fmt.Fprint(w, `{"metadata": {"resourceVersion": "900"}, "items": []}`)

@@ -47,7 +47,7 @@ func inAnImitatedCluster(t *testing.T, folder string) testscript.Params {
 	p := params(folder)
 	p.Setup = func(env *testscript.Env) error {
 		cluster := &imitation{api: kubetest.NewServer(t)}
-		front := httptest.NewServer(cluster)
+		front := httptest.NewTLSServer(cluster)
 		env.Defer(func() { front.CloseClientConnections(); front.Close() })
 		env.Values["cluster"] = cluster
 		env.Setenv("SERVER", front.URL)
@@ -108,6 +108,7 @@ func (c *imitation) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // command is the script command `cluster`:
 //
 //	cluster node NAME ARCH RUNTIME [IMAGE...]   adds or changes a node; "pause" is its smallest image
+//	cluster hosted NAME PROVIDER-ID             adds a node of a hosting provider
 //	cluster busy METHOD...                      responds with 429 to the next request with each method
 //	cluster requests                            prints the requests since the last call
 //	cluster idle                                waits until no process watches the cluster
@@ -131,12 +132,9 @@ func (c *imitation) command(ts *testscript.TestScript, args []string) {
 		}
 		node := `{"metadata": {"name": "` + args[1] + `"}, "status": {"nodeInfo": {"operatingSystem": "linux", "architecture": "` +
 			args[2] + `", "containerRuntimeVersion": "` + args[3] + `://1.0"}, "images": [` + strings.Join(images, ",") + `]}}`
-		request, response := httptest.NewRequest(http.MethodPatch, "/api/v1/nodes/"+args[1], strings.NewReader(node)), httptest.NewRecorder()
-		request.Header.Set("Content-Type", "application/apply-patch+yaml")
-		c.api.ServeHTTP(response, request)
-		if response.Code >= http.StatusBadRequest {
-			ts.Fatalf("%s", response.Body)
-		}
+		c.applyNode(ts, args[1], node)
+	case "hosted":
+		c.applyNode(ts, args[1], `{"metadata": {"name": "`+args[1]+`"}, "spec": {"providerID": "`+args[2]+`"}}`)
 	case "busy":
 		c.busy = map[string]bool{}
 		for _, method := range args[1:] {
@@ -148,6 +146,16 @@ func (c *imitation) command(ts *testscript.TestScript, args []string) {
 		c.requests = nil
 	case "idle":
 	default:
-		ts.Fatalf("usage: cluster node|busy|requests|idle")
+		ts.Fatalf("usage: cluster node|hosted|busy|requests|idle")
+	}
+}
+
+func (c *imitation) applyNode(ts *testscript.TestScript, name, node string) {
+	request := httptest.NewRequest(http.MethodPatch, "/api/v1/nodes/"+name, strings.NewReader(node))
+	request.Header.Set("Content-Type", "application/apply-patch+yaml")
+	response := httptest.NewRecorder()
+	c.api.ServeHTTP(response, request)
+	if response.Code >= http.StatusBadRequest {
+		ts.Fatalf("%s", response.Body)
 	}
 }

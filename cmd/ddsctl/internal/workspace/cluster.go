@@ -14,7 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/lock"
 )
 
-// prepareCluster prints a lab's note about clusters and copies its images, if it is about to start in one.
+// prepareCluster says how a lab differs in a cluster and copies its images, if it is about to start in one.
 func (ws *Workspace) prepareCluster(ctx context.Context, client Engine, lab *labs.Lab) error {
 	cluster, ok := client.(*kubernetes.Client)
 	if !ok {
@@ -22,6 +22,9 @@ func (ws *Workspace) prepareCluster(ctx context.Context, client Engine, lab *lab
 	}
 	if lab.Format != nil && lab.Format.Cluster != "" {
 		ws.Say("note: %s", lab.Format.Cluster)
+	}
+	if losses := kubernetes.Losses(lab.Project); len(losses) > 0 {
+		ws.Say("note: these restrictions do not hold in a cluster:\n  %s", strings.Join(losses, "\n  "))
 	}
 	return ws.provideImages(ctx, cluster, lab)
 }

@@ -35,8 +35,8 @@ const nodeName = "node-1"
 const look = 10 * time.Millisecond
 
 // newNode starts a node for the API server at url. The node ends with the test.
-func newNode(t testing.TB, url string) *Node {
-	n := &Node{url: url, http: &http.Client{Transport: &http.Transport{}}, lives: map[string]*life{}}
+func newNode(t testing.TB, url string, client *http.Client) *Node {
+	n := &Node{url: url, http: client, lives: map[string]*life{}}
 	n.register(t)
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
@@ -205,6 +205,8 @@ func (n *Node) tend(ctx context.Context, pod object) {
 		_ = n.call(ctx, http.MethodPost, path+"/binding", whole, target, nil)
 	case l == nil && leaving:
 		_ = n.call(ctx, http.MethodDelete, path, whole, object{"gracePeriodSeconds": 0}, nil)
+	case l == nil && lacksImage(pod):
+		_ = n.call(ctx, http.MethodPatch, path+"/status", part, neverPulled(pod), nil)
 	case l == nil:
 		l = &life{}
 		n.lives[uid] = l
@@ -226,6 +228,23 @@ func (n *Node) tend(ctx context.Context, pod object) {
 	case l.ended != nil && !told(pod):
 		_ = n.call(ctx, http.MethodPatch, path+"/status", part, statusOf(pod, l), nil)
 	}
+}
+
+// AbsentImage is an image that a Node does not have. It gets the image if a Pod lets it pull.
+const AbsentImage = "ddsctl/absent"
+
+func lacksImage(pod object) bool {
+	container := dig(pod, "spec", "containers").([]any)[0].(object)
+	return container["image"] == AbsentImage && container["imagePullPolicy"] == "Never"
+}
+
+// neverPulled returns the status that a kubelet reports for a Pod that lacks its image.
+func neverPulled(pod object) object {
+	container := dig(pod, "spec", "containers").([]any)[0].(object)
+	waiting := object{"reason": "ErrImageNeverPull",
+		"message": fmt.Sprintf("Container image %q is not present with pull policy of Never", AbsentImage)}
+	status := object{"name": container["name"], "state": object{"waiting": waiting}}
+	return object{"status": object{"phase": "Pending", "containerStatuses": []object{status}}}
 }
 
 // told reports whether a Pod's status already contains its end.

@@ -44,8 +44,8 @@ type event struct {
 func NewServer(t testing.TB) *Server {
 	needProcessGroups(t)
 	s := &Server{objects: map[string]object{}, news: make(chan struct{})}
-	s.Server = httptest.NewServer(s)
-	s.node = newNode(t, s.URL)
+	s.Server = httptest.NewTLSServer(s)
+	s.node = newNode(t, s.URL, s.Client())
 	t.Cleanup(func() { s.CloseClientConnections(); s.Close() })
 	return s
 }

@@ -50,23 +50,45 @@ func loadingRules() *clientcmd.ClientConfigLoadingRules {
 	return rules
 }
 
+// The providers that the extension cluster_info of a kubeconfig's cluster can name.
+const (
+	minikubeProvider = "minikube.sigs.k8s.io"
+	ddsctlProvider   = "ddsctl" // .ci/kubernetes/cluster
+)
+
 // Minikube returns the minikube profile of a context, or "" if it has none. minikube names the cluster after the
 // profile, and marks it with an extension. The context may have been renamed.
 func Minikube(context string) string {
+	if cluster, provider := providerOf(context); provider == minikubeProvider {
+		return cluster
+	}
+	return ""
+}
+
+// IsGuest reports whether the cluster of a context was created by a tool that runs it on this computer, but gives it a
+// private address of its own.
+func IsGuest(context string) bool {
+	_, provider := providerOf(context)
+	return provider == minikubeProvider || provider == ddsctlProvider
+}
+
+// providerOf returns the name of a context's cluster, and the tool that created it if the kubeconfig records that.
+func providerOf(context string) (cluster, provider string) {
 	raw, err := loadingRules().Load()
 	if err != nil || raw.Contexts[context] == nil {
-		return ""
+		return "", ""
 	}
-	name := raw.Contexts[context].Cluster
-	if raw.Clusters[name] == nil {
-		return ""
+	cluster = raw.Contexts[context].Cluster
+	if raw.Clusters[cluster] == nil {
+		return "", ""
 	}
+
 	var info struct {
 		Provider string `json:"provider"`
 	}
-	extension, ok := raw.Clusters[name].Extensions["cluster_info"].(*runtime.Unknown)
-	if !ok || json.Unmarshal(extension.Raw, &info) != nil || info.Provider != "minikube.sigs.k8s.io" {
-		return ""
+	extension, ok := raw.Clusters[cluster].Extensions["cluster_info"].(*runtime.Unknown)
+	if !ok || json.Unmarshal(extension.Raw, &info) != nil {
+		return cluster, ""
 	}
-	return name
+	return cluster, info.Provider
 }
