@@ -10,12 +10,13 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/export/internal/yamltext"
+	"github.com/ddsctl/ddsctl/runtime/kube"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
 // compose returns the project as a single, self-contained file, as far as Compose allows that. Variables, extends and
 // overrides are resolved, and configs that are files are included. Paths are relative to the lab's folder.
-func compose(lab *labs.Lab) ([]byte, error) {
+func compose(lab *labs.Lab) (Result, error) {
 	project := *lab.Project.WithoutUnnecessaryResources()
 	project.Configs, project.Secrets = maps.Clone(project.Configs), maps.Clone(project.Secrets)
 	var notes []string
@@ -42,22 +43,25 @@ func compose(lab *labs.Lab) ([]byte, error) {
 			notes = append(notes, fmt.Sprintf("the secret %s remains the file %s", name, relative(lab, file)))
 		}
 	}
+	own := ownImages{lost: kube.Losses{}}
 	project.Services = maps.Clone(project.Services)
 	for name, s := range project.Services {
 		// compose-go writes the lab's labels and order itself. Leave out what only Docker Compose's own loader sets.
 		s.CustomLabels = nil
-		project.Services[name] = s
+		project.Services[name] = own.protect(s)
 	}
 	// All variables are resolved, so a remaining dollar sign is literal. Compose does not look for variables in keys.
 	text, err := yamltext.Marshal(&project, strings.NewReplacer("$", "$$").Replace)
 	if err != nil {
-		return nil, fmt.Errorf("export %s: %w", lab.Slug, err)
+		return Result{}, fmt.Errorf("export %s: %w", lab.Slug, err)
 	}
 	head := yamltext.Comment(lab.Title + ", exported with `ddsctl lab export --format compose`.")
 	for _, note := range notes {
 		head += yamltext.Comment("- " + note)
 	}
-	return append([]byte(head), text...), nil
+	steps, lost := own.steps(), own.lost.Lines()
+	head += yamltext.List("To use it:", steps) + yamltext.List("Restrictions that do not hold:", lost)
+	return Result{Text: append([]byte(head), text...), Lost: lost, Steps: steps}, nil
 }
 
 // relative returns a path relative to the lab's folder.

@@ -1,7 +1,7 @@
 // Package export converts a lab into other formats: a single Compose file, Kubernetes objects, or a drawing in Mermaid
 // or Graphviz.
 //
-//	text, err := export.Of(lab, export.Mermaid)
+//	result, err := export.Of(lab, export.Mermaid)
 //
 // The result is deterministic.
 package export
@@ -33,19 +33,27 @@ const (
 // Formats returns all formats.
 func Formats() []Format { return []Format{Compose, Kubernetes, Mermaid, Dot} }
 
+// Result is an export, with what its user has to know before running it.
+type Result struct {
+	Text  []byte
+	Lost  []string // the restrictions of the lab that the format cannot express
+	Steps []string // how to provide the images, and how to reach private ports
+}
+
 // Of returns the lab in the given format.
-func Of(lab *labs.Lab, as Format) ([]byte, error) {
+func Of(lab *labs.Lab, as Format) (Result, error) {
 	switch as {
 	case Compose:
 		return compose(lab)
 	case Kubernetes:
-		return manifest.Of(lab)
+		result, err := manifest.Of(lab)
+		return Result(result), err
 	case Mermaid:
-		return []byte(mermaid(GraphOf(lab))), nil
+		return Result{Text: []byte(mermaid(GraphOf(lab)))}, nil
 	case Dot:
-		return []byte(dot(GraphOf(lab))), nil
+		return Result{Text: []byte(dot(GraphOf(lab)))}, nil
 	}
-	return nil, fmt.Errorf("there is no format %q; use one of %v", as, Formats())
+	return Result{}, fmt.Errorf("there is no format %q; use one of %v", as, Formats())
 }
 
 // Node is a service of a lab, or a node outside it: the machine or the traffic client.

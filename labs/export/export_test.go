@@ -4,6 +4,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -15,6 +16,11 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
+func textOf(lab *labs.Lab, as export.Format) ([]byte, error) {
+	result, err := export.Of(lab, as)
+	return result.Text, err
+}
+
 // TestALabAsOneComposeFileIsTheSameLab loads the exported file and compares it with the original lab.
 func TestALabAsOneComposeFileIsTheSameLab(t *testing.T) {
 	entries, err := labs.Catalogue()
@@ -23,13 +29,16 @@ func TestALabAsOneComposeFileIsTheSameLab(t *testing.T) {
 		t.Run(e.Slug, func(t *testing.T) {
 			lab, err := labs.Open(t.Context(), e.Slug, labs.Options{Profiles: []string{"*"}})
 			require.NoError(t, err)
-			text, err := export.Of(lab, export.Compose)
+			text, err := textOf(lab, export.Compose)
 			require.NoError(t, err)
 			dir := t.TempDir()
 			require.NoError(t, os.WriteFile(filepath.Join(dir, "compose.yaml"), text, 0o600))
 			again, err := labs.Open(t.Context(), dir, labs.Options{Profiles: []string{"*"}, Environment: map[string]string{"HOME": "not to be filled in"}})
 			require.NoError(t, err, string(text))
 			require.Equal(t, hashes(t, lab), hashes(t, again), "each service, network and volume has the same configuration")
+			for name, s := range again.Project.Services {
+				require.Equal(t, strings.HasPrefix(s.Image, "ddsctl/"), s.PullPolicy == "never", name)
+			}
 		})
 	}
 }
@@ -59,7 +68,7 @@ func TestDrawingsAreWhatTheGoldenFilesSay(t *testing.T) {
 	require.NoError(t, err)
 	for _, lab := range []*labs.Lab{lab, odd} {
 		for _, as := range []export.Format{export.Mermaid, export.Dot} {
-			text, err := export.Of(lab, as)
+			text, err := textOf(lab, as)
 			require.NoError(t, err)
 			golden := filepath.Join("testdata", lab.Slug+"."+string(as)+".golden")
 			if *update {
@@ -105,11 +114,11 @@ func TestAFormatThatThereIsNotIsRefused(t *testing.T) {
 func TestDrawingsFollowTheWorkAndGroupAMachine(t *testing.T) {
 	lab, err := labs.Open(t.Context(), "prometheus-adapter", labs.Options{})
 	require.NoError(t, err)
-	text, err := export.Of(lab, export.Dot)
+	text, err := textOf(lab, export.Dot)
 	require.NoError(t, err)
 	require.Contains(t, string(text), `"redis" -> "prometheus" [label="pulled: metrics :9121", arrowhead=empty];`)
 	require.Contains(t, string(text), `subgraph cluster_0 { label="one machine"; "exporter"; "redis"; }`)
-	text, err = export.Of(lab, export.Mermaid)
+	text, err = textOf(lab, export.Mermaid)
 	require.NoError(t, err)
 	require.Regexp(t, `(?s)n2\["exporter.*n3\["prometheus.*n4\["redis`, string(text))
 	require.Contains(t, string(text), "subgraph m0[\"one machine\"]\n    n2\n    n4\n  end\n")

@@ -37,7 +37,7 @@ func TestEachHandsOnLabShowsAPartOfItsOwnKubernetesExport(t *testing.T) {
 		require.Contains(t, book, "`kubectl apply ")
 		require.NotContains(t, book, "\n$ ", "%s: a lesson has no cluster to run this in", e.Slug)
 
-		text, err := export.Of(lab, export.Kubernetes)
+		text, err := textOf(lab, export.Kubernetes)
 		require.NoError(t, err)
 		exported := objects(t, string(text))
 		for _, part := range objects(t, shown[1]) {

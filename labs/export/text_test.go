@@ -45,7 +45,7 @@ func openCompose(t *testing.T, text string, variables map[string]string) *labs.L
 }
 
 func exported(t require.TestingT, lab *labs.Lab, as export.Format) string {
-	text, err := export.Of(lab, as)
+	text, err := textOf(lab, as)
 	require.NoError(t, err)
 	return string(text)
 }

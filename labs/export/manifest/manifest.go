@@ -1,7 +1,7 @@
 // Package manifest converts a lab into Kubernetes objects: Deployments, StatefulSets for services that keep data, Jobs
 // for those that end, Services, ConfigMaps, Secrets, claims, and NetworkPolicies from the lab's links.
 //
-//	text, err := manifest.Of(lab)
+//	result, err := manifest.Of(lab)
 //
 // The result is deterministic. Services that share a namespace in Compose (`network_mode: service:NAME`, `pid:
 // service:NAME`) become one Pod with several containers. A comment at the top of the text lists everything that
@@ -29,14 +29,22 @@ const (
 	labelPart = "app.kubernetes.io/part-of"
 )
 
-// Of returns the lab as a stream of YAML documents.
-func Of(lab *labs.Lab) ([]byte, error) {
+// Result is an export, with what its user has to know. The comment at the top of Text repeats both lists.
+type Result struct {
+	Text  []byte   // a stream of YAML documents
+	Lost  []string // the restrictions of the lab that do not hold in Kubernetes
+	Steps []string // how to provide the images, and how to reach private ports
+}
+
+// Of returns the lab as Kubernetes objects.
+func Of(lab *labs.Lab) (Result, error) {
 	desired, err := plan.Want(lab.Spec())
 	if err != nil {
-		return nil, fmt.Errorf("export %s: %w", lab.Slug, err)
+		return Result{}, fmt.Errorf("export %s: %w", lab.Slug, err)
 	}
 	w := &writer{lab: lab, links: lab.Links(), services: map[string]plan.Service{}, of: map[string]*pod{}, ports: map[string][]port{},
 		users: map[string][]string{}, owners: map[scopedName]string{}, configs: map[string]bool{}, claims: map[string]bool{}}
+	w.lost = kube.LossesOf(lab.Project)
 	for _, s := range desired.Services {
 		w.services[s.Name] = s
 	}
@@ -50,11 +58,14 @@ func Of(lab *labs.Lab) ([]byte, error) {
 		w.serve(p)
 	}
 	if err := w.checkClaims(); err != nil {
-		return nil, fmt.Errorf("export %s: %w", lab.Slug, err)
+		return Result{}, fmt.Errorf("export %s: %w", lab.Slug, err)
 	}
 	w.containerNames()
 	w.general()
-	return w.text()
+	w.imageSteps()
+
+	text, err := w.text()
+	return Result{Text: text, Lost: w.lost.Lines(), Steps: w.steps}, err
 }
 
 // entry is an object with its sort key.
@@ -79,9 +90,11 @@ type writer struct {
 	claims   map[string]bool
 	entries  []entry
 	notes    []string
+	lost     kube.Losses
+	steps    []string
 }
 
-// note adds a note about something that Kubernetes cannot express, or expresses differently.
+// note adds a note about a difference that weakens no restriction.
 func (w *writer) note(format string, args ...any) {
 	w.notes = append(w.notes, fmt.Sprintf(format, args...))
 }
@@ -107,17 +120,34 @@ func (w *writer) general() {
 	if slices.ContainsFunc(w.lab.Project.ServiceNames(), func(name string) bool { return len(w.lab.Project.Services[name].DependsOn) > 0 }) {
 		w.note("depends_on: all Pods start at the same time; a Pod that needs another one is restarted until that is ready")
 	}
-	var own []string
-	for _, name := range w.lab.Project.ServiceNames() {
-		s := w.lab.Project.Services[name]
-		if image := cmp.Or(s.Image, w.lab.Project.Name+"-"+name); s.Build != nil || strings.HasPrefix(image, "ddsctl/") {
-			own = append(own, image)
+}
+
+// imageSteps says how to provide the images that the cluster does not pull.
+func (w *writer) imageSteps() {
+	var own, others []string
+	for _, s := range w.lab.Project.Services {
+		if _, isOwn := kube.OwnImage(s.Image); isOwn {
+			own = append(own, s.Image)
+		} else if s.Build != nil || kube.PullPolicy(s.Image, s.PullPolicy) == kube.PullNever {
+			others = append(others, w.image(s))
 		}
 	}
-	slices.Sort(own)
-	if own = slices.Compact(own); len(own) > 0 {
-		w.note("these images are not in a registry; load them into the cluster (`ddsctl image load LAB` does that for those of ddsctl): %s", strings.Join(own, ", "))
+
+	list := func(images []string) string {
+		return strings.Join(slices.Compact(slices.Sorted(slices.Values(images))), ", ")
 	}
+	if len(own) > 0 {
+		w.step("ddsctl's images are never pulled, so Pods report ErrImageNeverPull until you run "+
+			"`ddsctl image load LAB`: %s", list(own))
+	}
+	if len(others) > 0 {
+		w.step("load these images into the cluster yourself: %s", list(others))
+	}
+}
+
+// step adds something that the user has to do.
+func (w *writer) step(format string, args ...any) {
+	w.steps = append(w.steps, fmt.Sprintf(format, args...))
 }
 
 func (w *writer) text() ([]byte, error) {
@@ -126,13 +156,10 @@ func (w *writer) text() ([]byte, error) {
 	})
 	var out bytes.Buffer
 	out.WriteString(yamltext.Comment(w.lab.Title + ", exported with `ddsctl lab export --format kubernetes`."))
-	if len(w.notes) > 0 {
-		out.WriteString("#\n# Differences from Compose:\n")
-	}
 	slices.Sort(w.notes)
-	for _, note := range slices.Compact(w.notes) {
-		out.WriteString(yamltext.Comment("- " + note))
-	}
+	out.WriteString(yamltext.List("To use it:", w.steps))
+	out.WriteString(yamltext.List("Restrictions that do not hold in Kubernetes:", w.lost.Lines()))
+	out.WriteString(yamltext.List("Differences from Compose:", slices.Compact(w.notes)))
 	for _, e := range w.entries {
 		text, err := encode(e.object)
 		if err != nil {

@@ -22,6 +22,11 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
+func textOf(lab *labs.Lab) ([]byte, error) {
+	result, err := manifest.Of(lab)
+	return result.Text, err
+}
+
 // documents returns the objects of a text, without the comment at its top.
 func documents(text []byte) []string {
 	return strings.Split(string(text), "\n---\n")[1:]
@@ -40,8 +45,8 @@ func template(object any) (corev1.PodTemplateSpec, []corev1.PersistentVolumeClai
 	return corev1.PodTemplateSpec{}, nil, false
 }
 
-// TestEveryLabOfTheCatalogueIsValidKubernetes exports every lab in each of its variants.
-func TestEveryLabOfTheCatalogueIsValidKubernetes(t *testing.T) {
+// TestEveryLabOfTheCatalogueIsValidAndKeepsItsRestrictions exports every lab in each of its variants.
+func TestEveryLabOfTheCatalogueIsValidAndKeepsItsRestrictions(t *testing.T) {
 	entries, err := labs.Catalogue()
 	require.NoError(t, err)
 	require.NotEmpty(t, entries)
@@ -57,12 +62,13 @@ func TestEveryLabOfTheCatalogueIsValidKubernetes(t *testing.T) {
 			t.Run(e.Slug+"/"+variant, func(t *testing.T) {
 				lab, err := labs.Open(t.Context(), e.Slug, labs.Options{Profiles: []string{"*"}, Variant: variant})
 				require.NoError(t, err)
-				text, err := manifest.Of(lab)
+				text, err := textOf(lab)
 				require.NoError(t, err)
-				again, err := manifest.Of(lab)
+				again, err := textOf(lab)
 				require.NoError(t, err)
 				require.Equal(t, string(text), string(again))
 				valid(t, text, lab)
+				keepsRestrictions(t, lab)
 			})
 		}
 	}
@@ -103,9 +109,8 @@ func valid(t *testing.T, text []byte, lab *labs.Lab) {
 			selectors = append(selectors, o.Spec.PodSelector.MatchLabels)
 			for _, rule := range o.Spec.Ingress {
 				for _, peer := range rule.From {
-					if len(peer.PodSelector.MatchLabels) > 0 {
-						selectors = append(selectors, peer.PodSelector.MatchLabels)
-					}
+					require.NotEmpty(t, peer.PodSelector.MatchLabels, "%s admits all Pods of the namespace", o.Name)
+					selectors = append(selectors, peer.PodSelector.MatchLabels)
 				}
 			}
 		}
@@ -181,7 +186,7 @@ func TestAProjectBecomesWhatTheGoldenFileSays(t *testing.T) {
 	for _, folder := range folders {
 		lab, err := labs.Open(t.Context(), folder, labs.Options{Trust: true, Profiles: []string{"*"}})
 		require.NoError(t, err)
-		text, err := manifest.Of(lab)
+		text, err := textOf(lab)
 		require.NoError(t, err)
 		valid(t, text, lab)
 		golden := filepath.Join(folder, "kubernetes.golden.yaml")

@@ -52,7 +52,7 @@ type cluster struct {
 
 func exported(t *testing.T, lab *labs.Lab) cluster {
 	t.Helper()
-	text, err := manifest.Of(lab)
+	text, err := textOf(lab)
 	require.NoError(t, err)
 	c := cluster{text: string(text), pods: map[string]corev1.PodTemplateSpec{}, services: map[string]*corev1.Service{}, contents: map[string]string{}}
 	for _, document := range documents(text) {

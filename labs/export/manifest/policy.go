@@ -27,24 +27,42 @@ const maxNamedJobs = 8
 func (w *writer) policies() {
 	rules := w.fromNetworks
 	if w.lab.Format != nil && len(w.lab.Format.Links) > 0 {
-		w.note("NetworkPolicy: a Pod accepts only connections from the links in lab.yaml, from Jobs without links, and from services whose settings contain its address, if the cluster's network plugin enforces this")
+		w.note("NetworkPolicy: a Pod accepts only connections from the links in lab.yaml, from Jobs without links, " +
+			"and from services whose settings contain its address. The ports for the host and the traffic client " +
+			"are open to the Pods on its networks")
 		rules = w.findCallers().rules
 	} else {
-		w.note("NetworkPolicy: a Pod accepts only connections from services that share a network with it in Compose, if the cluster's network plugin enforces this")
-		for service, p := range w.of {
-			for network := range w.lab.Project.Services[service].Networks {
-				p.labels[labelNetwork+w.declared(networkScope, network)] = "true"
-			}
-		}
+		w.note("NetworkPolicy: a Pod accepts only connections from services that share a network with it in Compose")
 	}
+	w.step("use a cluster whose network plugin enforces NetworkPolicies; otherwise, every Pod can reach the lab")
+
 	for _, p := range w.pods {
+		for _, network := range w.networks(p.services...) {
+			p.labels[labelNetwork+w.declared(networkScope, network)] = "true"
+		}
 		if slices.ContainsFunc(p.services, func(name string) bool { return w.lab.Project.Services[name].NetworkMode == hostMode }) {
 			continue
 		}
-		w.add("NetworkPolicy", p.name, &kube.NetworkPolicy{
-			TypeMeta: kube.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"}, ObjectMeta: w.meta(p.name),
-			Spec: kube.NetworkPolicySpec{PodSelector: *w.selector(p.name), PolicyTypes: []string{kube.PolicyTypeIngress}, Ingress: rules(p)}})
+
+		spec := kube.NetworkPolicySpec{PodSelector: *w.selector(p.name), PolicyTypes: []string{kube.PolicyTypeIngress}}
+		if !w.closed(p) || len(w.neighbours(p)) > 0 {
+			spec.Ingress = rules(p)
+		}
+		if w.closed(p) {
+			spec.PolicyTypes, spec.Egress = append(spec.PolicyTypes, kube.PolicyTypeEgress), w.egress(p)
+		}
+		w.add("NetworkPolicy", p.name, &kube.NetworkPolicy{ObjectMeta: w.meta(p.name), Spec: spec,
+			TypeMeta: kube.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"}})
 	}
+}
+
+// neighbours selects the Pods that share a network with a pod.
+func (w *writer) neighbours(p *pod) []kube.NetworkPolicyPeer {
+	var peers []kube.NetworkPolicyPeer
+	for _, network := range w.networks(p.services...) {
+		peers = append(peers, kube.NetworkPolicyPeer{PodSelector: w.labelled(labelNetwork, network)})
+	}
+	return peers
 }
 
 // networks returns the sorted networks of some services.
@@ -70,25 +88,26 @@ func policyPort(number uint16, protocol string) kube.NetworkPolicyPort {
 
 func (w *writer) fromNetworks(p *pod) []kube.NetworkPolicyIngressRule {
 	var rules []kube.NetworkPolicyIngressRule
-	var peers []kube.NetworkPolicyPeer
-	for _, network := range w.networks(p.services...) {
-		peers = append(peers, kube.NetworkPolicyPeer{PodSelector: w.labelled(labelNetwork, network)})
-	}
-	if len(peers) > 0 {
+	if peers := w.neighbours(p); len(peers) > 0 {
 		rules = append(rules, kube.NetworkPolicyIngressRule{From: peers})
 	}
+	return append(rules, w.fromAnywhere(p)...)
+}
+
+// fromAnywhere returns the rule for a pod's public ports, if it has any. `kubectl port-forward` needs no rule.
+func (w *writer) fromAnywhere(p *pod) []kube.NetworkPolicyIngressRule {
 	var published []kube.NetworkPolicyPort
 	for _, service := range p.services {
 		for _, x := range w.ports[service] {
-			if x.published {
+			if x.exposure == public {
 				published = append(published, policyPort(x.number, string(x.protocol)))
 			}
 		}
 	}
-	if len(published) > 0 {
-		rules = append(rules, kube.NetworkPolicyIngressRule{Ports: published})
+	if len(published) == 0 {
+		return nil
 	}
-	return rules
+	return []kube.NetworkPolicyIngressRule{{Ports: published}}
 }
 
 // callers contains who may open connections in a lab with links. Links describe the picture of a lab, which usually
@@ -153,18 +172,22 @@ func (c callers) rules(p *pod) []kube.NetworkPolicyIngressRule {
 	var rules []kube.NetworkPolicyIngressRule
 	seen := map[format.Link]bool{}
 	add := func(from string, number uint16, protocol string) {
-		key := format.Link{From: from, Port: number, Protocol: protocol}
+		if from == format.HostName {
+			from = format.ClientName // both get the same rule
+		}
+		key := format.Link{From: from, Port: number, Protocol: strings.ToLower(cmp.Or(protocol, "tcp"))}
 		if seen[key] {
 			return
 		}
 		seen[key] = true
 		var rule kube.NetworkPolicyIngressRule
-		switch from {
-		case format.HostName: // from anywhere
-		case format.ClientName:
-			rule.From = []kube.NetworkPolicyPeer{{PodSelector: &kube.LabelSelector{}}}
-		default:
+		if from == format.ClientName {
+			rule.From = c.neighbours(p)
+		} else {
 			rule.From = []kube.NetworkPolicyPeer{{PodSelector: c.selector(c.declared(serviceScope, from))}}
+		}
+		if len(rule.From) == 0 {
+			return // the rule would allow everyone
 		}
 		if number != 0 {
 			rule.Ports = []kube.NetworkPolicyPort{policyPort(number, protocol)}
@@ -199,10 +222,10 @@ func (c callers) rules(p *pod) []kube.NetworkPolicyIngressRule {
 			}
 		}
 		for _, x := range c.ports[service] {
-			if x.published {
+			if x.exposure == private {
 				add(format.HostName, x.number, string(x.protocol))
 			}
 		}
 	}
-	return rules
+	return append(rules, c.fromAnywhere(p)...)
 }

@@ -15,13 +15,12 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/export/manifest"
 )
 
 func TestPoliciesAllowJobsAndAddressesThatNoLinkLists(t *testing.T) {
 	lab, err := labs.Open(t.Context(), "signup-flow", labs.Options{})
 	require.NoError(t, err)
-	text, err := manifest.Of(lab)
+	text, err := textOf(lab)
 	require.NoError(t, err)
 	allPorts := map[string][]string{}
 	for _, document := range documents(text) {
@@ -142,7 +141,7 @@ func TestTheExportGrowsInProportionToTheLab(t *testing.T) {
 			}
 			lab := open(t, files)
 			allocations = testing.AllocsPerRun(1, func() {
-				text, err := manifest.Of(lab)
+				text, err := textOf(lab)
 				require.NoError(t, err)
 				size = float64(len(text))
 			})

@@ -34,7 +34,7 @@ func (w *writer) mounts(p *pod, c *kube.Container, s types.ServiceConfig) {
 			if v.Tmpfs != nil {
 				size = int64(v.Tmpfs.Size)
 			}
-			w.memory(p, c, w.derived(volumeScope, "%s-tmpfs-%d", c.Name, i), v.Target, size)
+			w.memory(p, c, w.derived(volumeScope, "%s-tmpfs-%d", c.Name, i), v.Target, size, v.ReadOnly)
 		case types.VolumeTypeBind:
 			w.bind(p, c, s.Name, i, v)
 		default:
@@ -43,10 +43,11 @@ func (w *writer) mounts(p *pod, c *kube.Container, s types.ServiceConfig) {
 	}
 	for i, text := range s.Tmpfs {
 		target, options, _ := strings.Cut(text, ":")
-		w.memory(p, c, w.derived(volumeScope, "%s-memory-%d", c.Name, i), target, sizeOption(options))
+		readOnly := slices.Contains(strings.Split(options, ","), "ro")
+		w.memory(p, c, w.derived(volumeScope, "%s-memory-%d", c.Name, i), target, sizeOption(options), readOnly)
 	}
 	if s.ShmSize > 0 {
-		w.memory(p, c, w.derived(volumeScope, "%s-shm", c.Name), "/dev/shm", int64(s.ShmSize))
+		w.memory(p, c, w.derived(volumeScope, "%s-shm", c.Name), "/dev/shm", int64(s.ShmSize), false)
 	}
 	for i, ref := range s.Configs {
 		w.file(p, c, s.Name, "config", i, types.FileReferenceConfig(ref), types.FileObjectConfig(w.lab.Project.Configs[ref.Source]))
@@ -73,14 +74,14 @@ func (p *pod) add(v kube.Volume) {
 	}
 }
 
-func (w *writer) memory(p *pod, c *kube.Container, name, target string, size int64) {
+func (w *writer) memory(p *pod, c *kube.Container, name, target string, size int64, readOnly bool) {
 	empty := &kube.EmptyDirVolumeSource{Medium: kube.StorageMediumMemory}
 	if size > 0 {
 		limit := kube.Bytes(size)
 		empty.SizeLimit = &limit
 	}
 	p.add(kube.Volume{Name: name, VolumeSource: kube.VolumeSource{EmptyDir: empty}})
-	c.VolumeMounts = append(c.VolumeMounts, kube.VolumeMount{Name: name, MountPath: target})
+	c.VolumeMounts = append(c.VolumeMounts, kube.VolumeMount{Name: name, MountPath: target, ReadOnly: readOnly})
 }
 
 // volume mounts a named volume. It becomes the pod's own claim, a claim that several pods share, or an in-memory
@@ -195,6 +196,9 @@ func (w *writer) bind(p *pod, c *kube.Container, service string, i int, v types.
 			w.configMap(name, key, content)
 			w.mountFile(p, c, kube.VolumeSource{ConfigMap: &kube.ConfigMapVolumeSource{Name: name}},
 				w.derived(volumeScope, "%s-file-%d", c.Name, i), key, v.Target)
+			if info.Mode().Perm()&0o004 == 0 {
+				w.lost.Add(service, "the permissions of "+v.Target+": every user of the container can read the file")
+			}
 			w.note("%s: the file at %s is a read-only ConfigMap", service, v.Target)
 			return
 		}

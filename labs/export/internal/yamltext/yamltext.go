@@ -67,3 +67,17 @@ func Comment(text string) string {
 	})
 	return "# " + strings.ToValidUTF8(strings.Join(words, " "), "?") + "\n"
 }
+
+// List returns a heading and its items as a paragraph of comments, or "" if there are no items.
+func List(heading string, items []string) string {
+	if len(items) == 0 {
+		return ""
+	}
+
+	var text strings.Builder
+	text.WriteString("#\n" + Comment(heading))
+	for _, item := range items {
+		text.WriteString(Comment("- " + item))
+	}
+	return text.String()
+}

@@ -38,10 +38,14 @@ same lab always gives the same output.
                configs resolved
   kubernetes   Deployments, StatefulSets, Jobs, Services, ConfigMaps, Secrets,
                volume claims, and NetworkPolicies from the lab's links; a comment
-               at the top lists what Kubernetes cannot express
+               at the top lists the differences from Compose
   mermaid      a flowchart that GitHub and GitLab render
   dot          a graph for Graphviz
-  svg          an image of the topology`,
+  svg          an image of the topology
+
+A port on 127.0.0.1 stays private, and ddsctl's own images are never pulled.
+Standard error says how to reach such ports and how to provide the images. It
+also lists each restriction that the format cannot express.`,
 		Example: `  ddsctl lab export sharded-redis --format kubernetes | kubectl apply -f -
   ddsctl lab export ./shop --format mermaid
   ddsctl lab export topz --format svg > topz.svg`,
@@ -74,14 +78,21 @@ func labExport(ctx context.Context, ws *workspace.Workspace, o workspace.Source,
 	if as == formatSVG {
 		return blueprint.Draw(ws.Stdout, export.GraphOf(lab))
 	}
-	text, err := export.Of(lab, export.Format(as))
+	result, err := export.Of(lab, export.Format(as))
 	if err != nil {
 		return err
 	}
 	if format := export.Format(as); format == export.Compose || format == export.Kubernetes {
 		warnOfReach(ctx, ws, o, ref)
 	}
-	_, err = ws.Stdout.Write(text)
+	if len(result.Lost) > 0 {
+		ws.Warn("these restrictions do not hold in the export:\n  " + strings.Join(result.Lost, "\n  "))
+	}
+	for _, step := range result.Steps {
+		ws.Say("note: %s", step)
+	}
+
+	_, err = ws.Stdout.Write(result.Text)
 	return err
 }
 

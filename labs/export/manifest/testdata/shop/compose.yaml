@@ -8,7 +8,7 @@ services:
     depends_on:
       cache: {condition: service_healthy}
       migrate: {condition: service_completed_successfully}
-    ports: ["8080:80", "127.0.0.1::9000/udp"]
+    ports: ["0.0.0.0:8080:80", "127.0.0.1::9000/udp"]
     networks: [front, back]
     configs: [{source: web_conf, target: /etc/web.conf, mode: 0440}]
     secrets: [token]

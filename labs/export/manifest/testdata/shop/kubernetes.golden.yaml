@@ -1,22 +1,32 @@
 # shop, exported with `ddsctl lab export --format kubernetes`.
 #
+# To use it:
+# - use a cluster whose network plugin enforces NetworkPolicies; otherwise, every Pod can reach the lab
+# - web: its ports for all addresses are open on every machine; `kubectl get service web-published` lists them
+# - web: port 9000/UDP stays private, and `kubectl port-forward` supports only TCP
+# - load these images into the cluster yourself: shop-log_keeper
+#
+# Restrictions that do not hold in Kubernetes:
+# - an IPC namespace of its own: the containers of a Pod share IPC and /dev/shm (probe)
+# - driver_opts of volumes: only the size is used, and a claim may not enforce it (log_keeper)
+# - pid: every container of the Pod sees the processes of all the others (probe)
+# - pids_limit: only the kubelet's limit for all Pods applies (web)
+# - tmpfs: mode, uid, gid, noexec, nosuid and nodev do not apply (web)
+# - ulimits: the limits of the machine's container runtime apply (cache)
+# - user postgres is a name, but Kubernetes needs a number: the image's own user is used (migrate)
+#
 # Differences from Compose:
-# - NetworkPolicy: a Pod accepts only connections from services that share a network with it in Compose, if the cluster's network plugin enforces this
+# - NetworkPolicy: a Pod accepts only connections from services that share a network with it in Compose
 # - cache: stop_signal: the image's signal (STOPSIGNAL) is used
 # - cache: the alias The_Store is not a valid name for a Service
-# - cache: ulimits: the limits of the node's container runtime apply
 # - depends_on: all Pods start at the same time; a Pod that needs another one is restarted until that is ready
 # - log_keeper is renamed to log-keeper, because Kubernetes allows only lower-case letters, digits and hyphens; update references to it
-# - migrate: user postgres is a name, but Kubernetes needs a number: the image's own user is used
 # - probe: because of network_mode service:web, it is a container in the Pod web
 # - probe: because of pid service:web, it is a container in the Pod web, whose containers see each other's processes
 # - probe: scale is 1 in Compose, but the Pod web determines the number of containers: 2
 # - the volume shared is used by migrate, web: its claim needs storage that several nodes can write to (ReadWriteMany)
-# - these images are not in a registry; load them into the cluster (`ddsctl image load LAB` does that for those of ddsctl): shop-log_keeper
 # - web: extra_hosts me: a cluster has no such host
 # - web: init: no process reaps zombies, unless the image contains one
-# - web: its published ports are available on each node, or with `kubectl port-forward service/web-published`
-# - web: pids_limit: the kubelet of each node sets the limit (podPidsLimit)
 # - web: refers to the containers shop-cache-1, ... by name: cache-0.cache, ... in Kubernetes
 # - web: the file at /etc/motd is a read-only ConfigMap
 # - web: the folder at /assets is empty, because Compose mounts a folder of this machine there; put its files into the image
@@ -193,10 +203,6 @@ spec:
       port: 80
       protocol: TCP
       targetPort: 80
-    - name: udp-9000
-      port: 9000
-      protocol: UDP
-      targetPort: 9000
   selector:
     app.kubernetes.io/name: web
     app.kubernetes.io/part-of: shop
@@ -269,6 +275,8 @@ spec:
             readOnlyRootFilesystem: true
             runAsGroup: 1001
             runAsUser: 1000
+            seccompProfile:
+              type: RuntimeDefault
           volumeMounts:
             - mountPath: /etc/motd
               name: web-file-0
@@ -295,6 +303,9 @@ spec:
         - image: acme/probe
           imagePullPolicy: IfNotPresent
           name: probe
+          securityContext:
+            seccompProfile:
+              type: RuntimeDefault
       enableServiceLinks: false
       hostAliases:
         - hostnames:
@@ -371,6 +382,9 @@ spec:
                 - ping
             periodSeconds: 2
             timeoutSeconds: 30
+          securityContext:
+            seccompProfile:
+              type: RuntimeDefault
           volumeMounts:
             - mountPath: /data
               name: data
@@ -410,8 +424,11 @@ spec:
       automountServiceAccountToken: false
       containers:
         - image: shop-log_keeper
-          imagePullPolicy: IfNotPresent
+          imagePullPolicy: Never
           name: log-keeper
+          securityContext:
+            seccompProfile:
+              type: RuntimeDefault
           volumeMounts:
             - mountPath: /fast
               name: fast
@@ -449,6 +466,9 @@ spec:
         - image: acme/migrate
           imagePullPolicy: IfNotPresent
           name: migrate
+          securityContext:
+            seccompProfile:
+              type: RuntimeDefault
           volumeMounts:
             - mountPath: /shared
               name: shared
@@ -543,8 +563,6 @@ spec:
     - ports:
         - port: 80
           protocol: TCP
-        - port: 9000
-          protocol: UDP
   podSelector:
     matchLabels:
       app.kubernetes.io/name: web
