@@ -26,6 +26,8 @@ type BuildSpec struct {
 	Args       map[string]string
 	Target     string
 	Labels     map[string]string
+	// Seal is the value of LabelSeal, which the last step of the image's history sets. "" means none.
+	Seal string
 	// Network is the network mode of RUN steps. "" means the engine's default.
 	Network string
 	// NoCache builds every step again.
@@ -79,6 +81,9 @@ const (
 	// notices a changed Dockerfile or binary.
 	LabelImageHash = "ddsctl.image.hash"
 	// LabelImage is set on every image that ddsctl builds, and on the intermediate layers of its own images. It is the
-	// name of the image. ddsctl may remove images with this label that have lost their tag.
+	// name of the image. Derived images inherit it, so it does not prove who has built an image.
 	LabelImage = "ddsctl.image"
+	// LabelSeal repeats LabelImageHash in the last step of a build, where no derived image has it. Its name sorts after
+	// those of other labels, because the classic builder adds labels in alphabetical order.
+	LabelSeal = "zz.ddsctl.seal"
 )

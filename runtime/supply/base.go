@@ -54,6 +54,9 @@ func (c *call) base(ctx context.Context, r Request) (id, how string, err error) 
 	if id, found, err := there(); found || err != nil {
 		return id, present, err
 	}
+	if image, isForeign, err := c.Foreign(ctx, Base); isForeign || err != nil {
+		return image.ID, present, err
+	}
 	if !canBootstrap {
 		return "", "", baseFailure(fmt.Errorf("image %s cannot be pulled: %w", Base, pullErr), withoutBootstrap())
 	}

@@ -186,31 +186,6 @@ func (s *Supply) found(ctx context.Context, ref string) (engine.Image, bool, err
 	return s.find(ctx, ref)
 }
 
-// sweep removes unnamed images with a label, except those that a container uses.
-func (s *Supply) sweep(ctx context.Context, label string) (removed int, err error) {
-	list, err := s.engine.Images(ctx, label)
-	if err != nil {
-		return 0, err
-	}
-	return s.removeNameless(ctx, list)
-}
-
-func (s *Supply) removeNameless(ctx context.Context, list []engine.Image) (removed int, err error) {
-	for _, image := range list {
-		if len(image.Tags) > 0 {
-			continue
-		}
-		err := s.engine.RemoveImage(ctx, image.ID)
-		switch {
-		case err == nil:
-			removed++
-		case !errors.Is(err, engine.ErrConflict):
-			return removed, err
-		}
-	}
-	return removed, nil
-}
-
 // explain puts the advice for a known cause before the general one of the step that has failed.
 func explain(err error) error {
 	if diagnosis.LacksSpace(err) { // unless the engine has reported it, it can be any disk

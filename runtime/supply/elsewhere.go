@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/compose-spec/compose-go/v2/types"
+
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
@@ -14,6 +16,9 @@ type Elsewhere struct{}
 
 // Hold does nothing.
 func (Elsewhere) Hold(context.Context) (release func(), err error) { return func() {}, nil }
+
+// AvoidForeign does nothing.
+func (Elsewhere) AvoidForeign(context.Context, *types.Project) error { return nil }
 
 // Ensure returns each image's name as its ID. It returns an error for images that only this machine could build.
 func (Elsewhere) Ensure(_ context.Context, requests []Request, _ func(engine.ImageProgress)) (map[string]string, error) {

@@ -27,6 +27,7 @@ type shelf struct {
 	mu     sync.Mutex
 	images map[string]engine.Image // by tag
 	loose  map[string]engine.Image // without a tag, by ID
+	steps  map[string][]string     // the histories, by ID
 	inUse  map[string]bool         // IDs
 	remote map[string]bool
 	silent []string
@@ -43,7 +44,7 @@ type shelf struct {
 
 func newShelf(present ...string) *shelf {
 	s := &shelf{images: map[string]engine.Image{}, loose: map[string]engine.Image{}, inUse: map[string]bool{}, remote: map[string]bool{}, arch: "x86_64",
-		layers: map[string][]*tar.Header{}}
+		layers: map[string][]*tar.Header{}, steps: map[string][]string{}}
 	for _, ref := range present {
 		s.put(ref, nil)
 	}
@@ -64,6 +65,7 @@ func (s *shelf) put(ref string, labels map[string]string) string {
 	s.next++
 	image := engine.Image{ID: fmt.Sprintf("sha256:%d", s.next), Tags: []string{latest(ref)}, Created: time.Unix(int64(s.next), 0), Labels: maps.Clone(labels)}
 	s.images[latest(ref)] = image
+	s.steps[image.ID] = []string{"import"}
 	return image.ID
 }
 
@@ -101,6 +103,12 @@ func (s *shelf) Images(_ context.Context, label string) ([]engine.Image, error) 
 		}
 	}
 	return list, nil
+}
+
+func (s *shelf) ImageHistory(_ context.Context, id string) ([]string, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.steps[id], nil
 }
 
 func (s *shelf) RemoveImage(ctx context.Context, ref string) error {
@@ -196,13 +204,17 @@ func (s *shelf) BuildImage(ctx context.Context, spec engine.BuildSpec, progress 
 			// A failed build leaves a layer without a name behind.
 			s.next++
 			id := fmt.Sprintf("sha256:%d", s.next)
-			s.loose[id] = engine.Image{ID: id, Labels: maps.Clone(spec.Labels)}
+			labels := map[string]string{engine.LabelImage: spec.Labels[engine.LabelImage]}
+			s.loose[id] = engine.Image{ID: id, Labels: labels}
 			return "", err
 		}
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.put(spec.Tag, spec.Labels), nil
+	id := s.put(spec.Tag, spec.Labels)
+	s.images[latest(spec.Tag)].Labels[engine.LabelSeal] = spec.Seal
+	s.steps[id] = []string{"LABEL " + engine.LabelSeal + "=" + spec.Seal, "import"}
+	return id, nil
 }
 
 func (s *shelf) ImportImage(_ context.Context, ref string, layer io.Reader, changes []string) (string, error) {

@@ -111,7 +111,10 @@ func (c *call) importNode(ctx context.Context, asked, ref string, binary binary)
 	if err != nil {
 		return err
 	}
-	return c.engine.TagImage(ctx, ref, images.Prefix+images.Node)
+	if err := c.Tag(ctx, ref, images.Prefix+images.Node); !errors.Is(err, errForeign) { // labs do not need that name
+		return err
+	}
+	return nil
 }
 
 // packNode writes the image's file system: the executable and the few files that a static program looks for. Ownership

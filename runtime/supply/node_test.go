@@ -217,3 +217,22 @@ func TestPruneLeavesWhatOthersHaveBuiltFromTheBase(t *testing.T) {
 	require.Zero(t, removed)
 	require.Len(t, b.loose, 1)
 }
+
+func TestImagesThatDeriveFromTheNodeImageKeepTheirNames(t *testing.T) {
+	b := newBench(t)
+	older, newer := builds(t, b)
+	_, ref := ensureNode(t, older)
+	names := []string{"ddsctl/node:latest", "ddsctl/node:mine", "shop:latest"}
+	for _, name := range names {
+		id := b.put(name, b.images[ref].Labels)
+		b.steps[id] = []string{"COPY a /a", "import"}
+	}
+
+	ensureNode(t, newer)
+	removed, err := newer.Prune(t.Context())
+	require.NoError(t, err)
+	require.Equal(t, 1, removed, "the older executable's own image")
+	for _, name := range names {
+		require.Len(t, b.steps[b.images[name].ID], 2, name)
+	}
+}

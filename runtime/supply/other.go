@@ -23,7 +23,7 @@ func (c *call) other(ctx context.Context, t *task, r Request) (id, how string, e
 					"try `docker pull %s`; `pull_policy: missing` uses the image on this machine if there is one",
 					r.Ref)
 			}
-			return c.buildSection(ctx, t, r)
+			return c.update(ctx, t, r)
 		}
 		return c.presentAs(ctx, r.Ref, pulled)
 	case "never":
@@ -47,13 +47,11 @@ func (c *call) missing(ctx context.Context, t *task, r Request) (id, how string,
 	if err != nil {
 		return "", "", err
 	}
-	// An image with ddsctl's hash was built from the `build` section, so it is updated with it. Images that another
-	// tool built are not changed.
-	if found && (r.Build == nil || image.Labels[engine.LabelImageHash] == "" && !r.Force) {
+	if found && r.Build == nil {
 		return image.ID, present, nil
 	}
 	if found || r.Unnamed {
-		return c.buildSection(ctx, t, r)
+		return c.update(ctx, t, r)
 	}
 	pullErr := c.pullSlot(ctx, r.Ref, r.Build != nil)
 	switch {
@@ -71,6 +69,14 @@ func (c *call) missing(ctx context.Context, t *task, r Request) (id, how string,
 		err = fmt.Errorf("%w (and it cannot be pulled: %w)", err, pullErr)
 	}
 	return id, how, err
+}
+
+// update keeps an image up to date with its `build` section. If another tool has built it, it is used as it is.
+func (c *call) update(ctx context.Context, t *task, r Request) (id, how string, err error) {
+	if image, isForeign, err := c.Foreign(ctx, r.Ref); isForeign || err != nil {
+		return image.ID, present, err
+	}
+	return c.buildSection(ctx, t, r)
 }
 
 func (c *call) presentAs(ctx context.Context, ref, how string) (string, string, error) {

@@ -9,12 +9,10 @@ import (
 	"io/fs"
 	"maps"
 	"strings"
-	"time"
 
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
 	"github.com/ddsctl/ddsctl/internal/base/system/proxyenv"
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
@@ -95,6 +93,10 @@ func (c *call) build(ctx context.Context, t *task, spec engine.BuildSpec, alread
 	if id, ok, err := already(); ok || err != nil {
 		return id, err
 	}
+	if err := c.claimNames(ctx, &spec); err != nil {
+		return "", err
+	}
+	spec.Seal = spec.Labels[engine.LabelImageHash]
 	c.proxies(&spec)
 	label := engine.LabelImage + "=" + spec.Labels[engine.LabelImage]
 	before, err := c.labelled(ctx, label)
@@ -111,41 +113,6 @@ func (c *call) build(ctx context.Context, t *task, spec engine.BuildSpec, alread
 		return id, err
 	}
 	return image.ID, nil
-}
-
-// Limits for waiting until the engine has stopped an interrupted build. Its last layer is in use until then.
-const (
-	tidyFor   = 10 * time.Second
-	tidyPause = 100 * time.Millisecond
-)
-
-// tidy removes leftover layers after a build, whether it succeeded or not, until only those unnamed images are left
-// that existed before. It continues if ctx is done, because interrupted builds are the ones that leave layers behind.
-// Layers that cannot be removed now are removed next time.
-func (c *call) tidy(ctx context.Context, label string, before map[string]bool) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), tidyFor)
-	defer cancel()
-	for {
-		_, _ = c.sweep(ctx, label)
-		after, err := c.labelled(ctx, label)
-		maps.DeleteFunc(after, func(id string, named bool) bool { _, old := before[id]; return named || old })
-		if err != nil || len(after) == 0 {
-			return
-		}
-		if stoppable.Sleep(ctx, tidyPause) != nil {
-			return
-		}
-	}
-}
-
-// labelled returns the images with a label by ID, and whether they have a name.
-func (c *call) labelled(ctx context.Context, label string) (map[string]bool, error) {
-	list, err := c.engine.Images(ctx, label)
-	ids := map[string]bool{}
-	for _, image := range list {
-		ids[image.ID] = len(image.Tags) > 0
-	}
-	return ids, err
 }
 
 // proxies passes the proxies of the environment to the build; the engine's client adds those of Docker's configuration.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/images"
@@ -31,8 +32,8 @@ func (s *Supply) Hold(ctx context.Context) (release func(), err error) {
 
 func (s *Supply) pruneKey() string { return s.options.Address + " images" }
 
-// Prune removes replaced images: those with ddsctl's label that no container uses and that have lost their name, or are
-// the ddsctl/node of an older executable and at least PruneAge old. If another process holds (see Hold), it returns
+// Prune removes replaced images: those that ddsctl has built, that no container uses and that have lost their name, or
+// are the ddsctl/node of an older executable and at least PruneAge old. If another process holds (see Hold), it returns
 // ErrBusy immediately.
 func (s *Supply) Prune(ctx context.Context) (removed int, err error) {
 	held, err := lock.Try(s.options.LockDir, s.pruneKey())
@@ -47,8 +48,6 @@ func (s *Supply) Prune(ctx context.Context) (removed int, err error) {
 	if err != nil {
 		return 0, err
 	}
-	// Every image that someone builds from the base inherits its label. Those of ddsctl have a label of their own.
-	list = slices.DeleteFunc(list, func(image engine.Image) bool { return image.Labels[engine.LabelImage] == Base })
 	if removed, err = s.removeNameless(ctx, list); err != nil {
 		return removed, err
 	}
@@ -59,8 +58,8 @@ func (s *Supply) Prune(ctx context.Context) (removed int, err error) {
 // isOldNode reports whether an image is a ddsctl/node that may have been replaced. One with two names is the most
 // recent one, or a user has named it.
 func (s *Supply) isOldNode(image engine.Image) bool {
-	return image.Labels[engine.LabelImage] == images.Node && len(image.Tags) == 1 &&
-		s.options.Now().Sub(image.Created) >= PruneAge
+	hasOnlyItsName := len(image.Tags) == 1 && strings.HasPrefix(image.Tags[0], images.Prefix+images.Node+":")
+	return hasOnlyItsName && s.options.Now().Sub(image.Created) >= PruneAge
 }
 
 // pruneNodes removes the ddsctl/node images of older executables from the list. It removes none if this executable has
@@ -84,12 +83,12 @@ func (s *Supply) pruneNodes(ctx context.Context, list []engine.Image) (removed i
 		if image.ID == own.ID || !image.Created.Before(own.Created) {
 			continue
 		}
-		err := s.engine.RemoveImage(ctx, image.Tags[0])
-		switch {
-		case err == nil:
-			removed++
-		case !errors.Is(err, engine.ErrConflict): // a container uses it
+		isRemoved, err := s.removeOwn(ctx, image, image.Tags[0])
+		if err != nil {
 			return removed, err
+		}
+		if isRemoved {
+			removed++
 		}
 	}
 	return removed, nil

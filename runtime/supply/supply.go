@@ -13,6 +13,8 @@
 //   - debian:trixie-slim is pulled if a registry responds, and otherwise created from Debian packages with mmdebstrap.
 //   - Any other image follows its service's pull_policy and `build` section.
 //
+// An image that another tool has built keeps its names, and is never removed (maker.go).
+//
 // A registry gets seconds to respond if the image has another source, and minutes if it has none.
 package supply
 
@@ -42,6 +44,7 @@ import (
 type Store interface {
 	Image(ctx context.Context, ref string) (engine.Image, error)
 	Images(ctx context.Context, label string) ([]engine.Image, error)
+	ImageHistory(ctx context.Context, id string) ([]string, error)
 	RemoveImage(ctx context.Context, ref string) error
 	Info(ctx context.Context) (engine.Info, error)
 }

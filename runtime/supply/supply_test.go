@@ -167,7 +167,12 @@ func TestABaseThatIsThereServesWhereItCannotBePulledAnew(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, []string{"debian:trixie-slim pulled"}, b.ready())
 	b.remote = map[string]bool{}
-	_, err = b.ensure(t.Context(), supply.Request{Ref: "debian:trixie-slim", Force: true})
+	forced := supply.Request{Ref: "debian:trixie-slim", Force: true}
+	_, err = b.ensure(t.Context(), forced)
+	require.NoError(t, err)
+	require.Equal(t, []string{"debian:trixie-slim present"}, b.ready(), "ddsctl has not created this one")
+	b.put(supply.Base, map[string]string{engine.LabelImage: supply.Base})
+	_, err = b.ensure(t.Context(), forced)
 	require.NoError(t, err)
 	require.Equal(t, []string{"debian:trixie-slim bootstrapped"}, b.ready(), "unless that is what was asked for")
 }

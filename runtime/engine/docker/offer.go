@@ -30,7 +30,8 @@ func offerContext(spec engine.BuildSpec) (session.Attachable, error) {
 	// The caller has left out the ignored files. An ignore file for the Dockerfile keeps BuildKit from applying
 	// .dockerignore on top of that.
 	ignore := filepath.FromSlash(cmp.Or(spec.Dockerfile, "Dockerfile") + ".dockerignore")
-	return filesync.NewFSSyncProvider(filesync.StaticDirSource{"context": files, "dockerfile": files.with(ignore, "#\n")}), nil
+	dockerfile := files.withSeal(spec).with(ignore, "#\n")
+	return filesync.NewFSSyncProvider(filesync.StaticDirSource{"context": files, "dockerfile": dockerfile}), nil
 }
 
 // offer is the list of files that BuildKit can read, sorted as fsutil.ComparePath does. A frontend chooses the paths

@@ -49,6 +49,7 @@ func (c *Client) attach(ctx context.Context, options *client.ImageBuildOptions, 
 			"unset DOCKER_BUILDKIT, or use an engine that has BuildKit")
 	}
 	options.AuthConfigs = logins.all()
+	options.Labels = sealedLabels(spec)
 	body, end = packed(spec.Context)
 	return body, end, nil
 }

@@ -21,6 +21,7 @@ import (
 type picture struct {
 	engine.Image
 	files map[string]engine.File
+	steps []string // the history, the latest first
 }
 
 // tagged returns a reference including its tag.
@@ -54,7 +55,8 @@ func (e *Engine) addImage(ref string, labels map[string]string, files map[string
 	for _, p := range e.images {
 		p.Tags = slices.DeleteFunc(p.Tags, func(t string) bool { return t == tagged(ref) })
 	}
-	p := &picture{engine.Image{ID: "sha256:" + e.id(), Tags: []string{tagged(ref)}, Created: e.options.Now(), Labels: labels}, files}
+	image := engine.Image{ID: "sha256:" + e.id(), Tags: []string{tagged(ref)}, Created: e.options.Now(), Labels: labels}
+	p := &picture{Image: image, files: files, steps: []string{"import"}}
 	for _, f := range files {
 		p.Size += int64(len(f.Content))
 	}
@@ -79,6 +81,17 @@ func (e *Engine) Image(ctx context.Context, ref string) (engine.Image, error) {
 		return engine.Image{}, fmt.Errorf("find image %s: %w", ref, engine.ErrNotFound)
 	}
 	return p.view(), ctx.Err()
+}
+
+// ImageHistory returns the instructions that have made an image and its bases, the latest first.
+func (e *Engine) ImageHistory(ctx context.Context, id string) ([]string, error) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	p := e.known(id)
+	if p == nil {
+		return nil, fmt.Errorf("read the history of image %s: %w", id, engine.ErrNotFound)
+	}
+	return slices.Clone(p.steps), ctx.Err()
 }
 
 // known returns the image with a name or ID. The caller holds the lock.
@@ -136,7 +149,7 @@ func (e *Engine) BuildImage(ctx context.Context, spec engine.BuildSpec, progress
 	}
 	err = e.change(ctx, "build image "+spec.Tag, func() error {
 		labels, files := map[string]string{}, map[string]engine.File{}
-		var volumes []string
+		var volumes, steps []string
 		scanner := bufio.NewScanner(bytes.NewReader(text))
 		for scanner.Scan() {
 			words := strings.Fields(scanner.Text())
@@ -152,14 +165,35 @@ func (e *Engine) BuildImage(ctx context.Context, spec engine.BuildSpec, progress
 			if err := e.step(words, spec.Context, labels, files); err != nil {
 				return err
 			}
+			steps = e.historyAfter(words, steps)
 		}
 		maps.Copy(labels, spec.Labels)
 		built := e.addImage(spec.Tag, labels, files)
+		built.steps = steps
+		built.seal(spec.Seal)
 		built.Volumes = slices.Sorted(slices.Values(volumes))
 		id = built.ID
 		return nil
 	})
 	return id, err
+}
+
+// historyAfter returns a history with one more instruction. The caller holds the lock.
+func (e *Engine) historyAfter(words, steps []string) []string {
+	if !strings.EqualFold(words[0], "FROM") {
+		return append([]string{strings.Join(words, " ")}, steps...)
+	}
+	if base := e.known(words[1]); base != nil {
+		return base.steps
+	}
+	return nil
+}
+
+func (p *picture) seal(value string) {
+	if value != "" {
+		p.Labels[engine.LabelSeal] = value
+		p.steps = append([]string{"LABEL " + engine.LabelSeal + "=" + value}, p.steps...)
+	}
 }
 
 // step executes one instruction of a build. The caller holds the lock.

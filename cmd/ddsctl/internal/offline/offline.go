@@ -124,7 +124,7 @@ func (m machine) provide(ctx context.Context, requests []supply.Request) (names 
 	for _, r := range requests {
 		own, err := m.supply.Reference(r.Ref)
 		if err == nil && own != r.Ref { // another version of ddsctl may have taken the plain name
-			err = m.TagImage(ctx, ids[r.Ref], r.Ref)
+			err = m.supply.Tag(ctx, ids[r.Ref], r.Ref)
 		}
 		if err != nil {
 			return nil, err
@@ -170,9 +170,14 @@ func Import(ctx context.Context, ws *workspace.Workspace, file string) (Contents
 	if err != nil {
 		return c, err
 	}
+	foreign, err := m.foreignImages(ctx, c.Images)
+	if err != nil {
+		return c, err
+	}
 	shown := m.show(file, "loading", newCompleteReader(saved, c.Images))
 	err = m.LoadImages(ctx, shown)
 	shown.close()
+	err = errors.Join(err, m.restoreNames(context.WithoutCancel(ctx), foreign)) // a failed import may have taken some
 	if damage := shown.failure.Load(); damage != nil {
 		next := "copy it again"
 		if errors.Is(*damage, errIncomplete) {

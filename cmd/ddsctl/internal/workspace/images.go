@@ -207,13 +207,14 @@ func (ws *Workspace) load(ctx context.Context, d *delivery, cluster *kubernetes.
 	for _, ref := range withHelper(serviceImages(lab, 0)) {
 		requests = append(requests, supply.Request{Ref: ref})
 	}
-	ids, err := supply.New(d.local, supply.Options{Address: d.local.Address()}).Ensure(ctx, requests, console.Steps(progress).Image)
+	local := supply.New(d.local, supply.Options{Address: d.local.Address()})
+	ids, err := local.Ensure(ctx, requests, console.Steps(progress).Image)
 	if err != nil {
 		return fmt.Errorf("build the images for the cluster: %w", err)
 	}
 	for _, r := range requests {
 		progress.Update("load "+r.Ref, "image "+r.Ref, output.Working, "copying to "+d.route.Name)
-		err := d.local.TagImage(ctx, ids[r.Ref], r.Ref) // another version of ddsctl may have taken the name
+		err := local.Tag(ctx, ids[r.Ref], r.Ref) // another version of ddsctl may have taken the name
 		if err == nil {
 			err = d.route.Send(ctx, deliver.Image{Engine: d.local.Address(), Ref: r.Ref, ID: ids[r.Ref]})
 		}

@@ -108,7 +108,7 @@ func imageBuild(ctx context.Context, ws *workspace.Workspace, o imageBuildOption
 	for _, r := range s.All() {
 		name, own := images.Own(r.Ref)
 		if len(args) == 0 || own && slices.Contains(args, name) || slices.Contains(args, r.Ref) {
-			r.Force = o.force
+			r.Force = o.force && (own || len(args) > 0) // the base may be the user's, so it must be named
 			requests = append(requests, r)
 		}
 	}
