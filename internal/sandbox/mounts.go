@@ -113,7 +113,10 @@ func (s Sandbox) mirror(original string) string {
 
 // CopyMounts copies the files that the bind mounts of an isolated project need. It copies each source only once, so a
 // recreated container finds what its predecessor has written. It returns the files that it may not read.
-func (s Sandbox) CopyMounts(ctx context.Context, project *types.Project) (unreadable []string, err error) {
+// asRoot, if set, copies a folder again if this user cannot give all of its files their contents and owners.
+func (s Sandbox) CopyMounts(ctx context.Context, project *types.Project, asRoot func(from, to string) error) (
+	unreadable []string, err error,
+) {
 	for _, m := range binds(project) {
 		original, isCopy := m.Extensions[originalExtension].(string)
 		if !isCopy || s.hasCopied(original) {
@@ -121,6 +124,9 @@ func (s Sandbox) CopyMounts(ctx context.Context, project *types.Project) (unread
 		}
 
 		skipped, err := copyTree(ctx, original, m.Source, readable, s.isMarked)
+		if err == nil && asRoot != nil && needsRoot(original) {
+			skipped, err = nil, asRoot(original, m.Source)
+		}
 		if err == nil {
 			err = os.MkdirAll(s.Path(copiedFolder), 0o700)
 		}
@@ -133,6 +139,25 @@ func (s Sandbox) CopyMounts(ctx context.Context, project *types.Project) (unread
 		unreadable = append(unreadable, skipped...)
 	}
 	return unreadable, nil
+}
+
+// needsRoot reports whether a path is a folder with files of another user, which only root can copy as they are.
+func needsRoot(folder string) (found bool) {
+	if info, err := os.Stat(folder); err != nil || !info.IsDir() || os.Getuid() == 0 {
+		return false
+	}
+
+	_ = filepath.WalkDir(folder, func(_ string, entry fs.DirEntry, _ error) error {
+		if entry == nil {
+			return nil
+		}
+		if info, err := entry.Info(); err == nil && !isMine(info) {
+			found = true
+			return fs.SkipAll
+		}
+		return nil
+	})
+	return found
 }
 
 func (s Sandbox) copiedMark(original string) string {

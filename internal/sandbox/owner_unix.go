@@ -14,3 +14,9 @@ func copyOwner(original fs.FileInfo, path string) {
 		_ = os.Lchown(path, int(stat.Uid), int(stat.Gid))
 	}
 }
+
+// isMine reports whether a file belongs to the user of this process.
+func isMine(info fs.FileInfo) bool {
+	stat, ok := info.Sys().(*syscall.Stat_t)
+	return !ok || int(stat.Uid) == os.Getuid()
+}

@@ -15,7 +15,8 @@ import (
 // Isolate turns a project, which was loaded under the Name of its copy, into that copy. It returns sorted notes on what
 // the copy lacks. Call CopyMounts before the project starts.
 func (s Sandbox) Isolate(ctx context.Context, project *types.Project) (notes []string, err error) {
-	notes = slices.Concat(s.ownVolumes(project), s.ownNetworks(project), s.ownMounts(project))
+	s.ownVolumes(project)
+	notes = slices.Concat(s.ownNetworks(project), s.ownMounts(project))
 
 	for name, service := range project.Services {
 		service = withOwnImage(s.withOwnNames(service))
@@ -32,7 +33,7 @@ func (s Sandbox) Isolate(ctx context.Context, project *types.Project) (notes []s
 }
 
 // ownVolumes replaces each volume with a new, empty one. An external volume stays if no service can write to it.
-func (s Sandbox) ownVolumes(project *types.Project) (notes []string) {
+func (s Sandbox) ownVolumes(project *types.Project) {
 	for key, volume := range project.Volumes {
 		if bool(volume.External) && !isWritten(project, key) {
 			continue
@@ -43,13 +44,20 @@ func (s Sandbox) ownVolumes(project *types.Project) (notes []string) {
 		case volume.DriverOpts["type"] == "tmpfs" && !strings.Contains(volume.DriverOpts["o"], "bind"):
 			own.Driver, own.DriverOpts = volume.Driver, volume.DriverOpts
 		case bool(volume.External), len(volume.DriverOpts) > 0:
-			notes = append(notes, "the copy has an empty volume in place of "+key)
+			own.Extensions = types.Extensions{replacesSharedExtension: true}
 		default:
 			own.Driver = volume.Driver
 		}
 		project.Volumes[key] = own
 	}
-	return notes
+}
+
+const replacesSharedExtension = "x-ddsctl-replaces-shared"
+
+// ReplacesShared reports whether a copy's volume replaces one whose contents come from outside the project, such as an
+// external volume or a network drive.
+func ReplacesShared(volume types.VolumeConfig) bool {
+	return volume.Extensions[replacesSharedExtension] != nil
 }
 
 func isWritten(project *types.Project, volume string) bool {

@@ -2,7 +2,7 @@
 // of theirs. A copy has its own name, volumes, networks, ports and image tags, and its own copy of each mounted file
 // that it could write.
 //
-// Commands use it through workspace.InSandbox, which also removes the copies.
+// Package scenarios/copies gives the copies an owner and their data, and removes them.
 package sandbox
 
 import (
@@ -11,7 +11,10 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
+
+	"github.com/adrg/xdg"
 )
 
 // Sandbox is the path of a temporary folder. All processes that know the path make the same copy of a project. The
@@ -36,6 +39,34 @@ func New(parent string) (Sandbox, error) {
 		return "", fmt.Errorf("create a temporary folder: %w", err)
 	}
 	return Sandbox(dir), nil
+}
+
+// validName matches the names of the folders that New creates.
+var validName = regexp.MustCompile(`^` + folderPrefix + `-tmp-[a-z2-7]{6}$`)
+
+// IsValid reports whether the folder has the name of a sandbox. No other folder may be removed as one.
+func (s Sandbox) IsValid() bool { return validName.MatchString(filepath.Base(string(s))) }
+
+// Parents returns the folders that sandboxes are created in. The second is for engines that only see the home folder.
+func Parents() []string {
+	return []string{os.TempDir(), filepath.Join(xdg.CacheHome, "ddsctl", "copies")}
+}
+
+// List returns this user's sandboxes in the Parents.
+func List() (all []Sandbox) {
+	for _, parent := range Parents() {
+		entries, _ := os.ReadDir(parent) // the second is created on demand
+		for _, entry := range entries {
+			s := Sandbox(filepath.Join(resolved(parent), entry.Name()))
+			if !entry.IsDir() || !s.IsValid() {
+				continue
+			}
+			if info, err := entry.Info(); err == nil && isMine(info) {
+				all = append(all, s)
+			}
+		}
+	}
+	return all
 }
 
 // Path returns the path of a file in the sandbox's folder. Without names, it returns that of the folder, or "".

@@ -23,7 +23,7 @@ func isolated(t *testing.T, s Sandbox, project *types.Project) []string {
 	project.Name = s.Name("shop")
 	notes, err := s.Isolate(t.Context(), project)
 	require.NoError(t, err)
-	unreadable, err := s.CopyMounts(t.Context(), project)
+	unreadable, err := s.CopyMounts(t.Context(), project, nil)
 	require.NoError(t, err)
 	require.Empty(t, unreadable)
 	return notes
@@ -44,13 +44,11 @@ func TestACopySharesNoNameWithItsOriginal(t *testing.T) {
 		},
 	}
 
-	require.Equal(t, []string{
-		"the copy has an empty volume in place of disk", "the copy has an empty volume in place of rows",
-		"the copy has its own network in place of proxy",
-	}, isolated(t, newSandbox(t), project))
+	require.Equal(t, []string{"the copy has its own network in place of proxy"}, isolated(t, newSandbox(t), project))
+	shared := types.Extensions{replacesSharedExtension: true}
 	assert.Equal(t, types.Volumes{
-		"named": {Name: "shop-tmp-abcdef_named"}, "rows": {Name: "shop-tmp-abcdef_rows"},
-		"disk": {Name: "shop-tmp-abcdef_disk"}, "maps": {Name: "maps", External: true},
+		"named": {Name: "shop-tmp-abcdef_named"}, "rows": {Name: "shop-tmp-abcdef_rows", Extensions: shared},
+		"disk": {Name: "shop-tmp-abcdef_disk", Extensions: shared}, "maps": {Name: "maps", External: true},
 	}, project.Volumes)
 	assert.Equal(t, types.Networks{"proxy": {Name: "shop-tmp-abcdef_proxy"}}, project.Networks)
 	assert.Equal(t, "database-tmp-abcdef", project.Services["db"].ContainerName)

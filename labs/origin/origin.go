@@ -33,6 +33,8 @@ type Asked struct {
 
 	// Sandbox is the temporary folder of the command for which the lab is a private copy, such as `ddsctl lab test`.
 	Sandbox string `json:"sandbox,omitempty"`
+	// Keep means that the private copy stays after its command, until the user removes it.
+	Keep bool `json:"keep,omitempty"`
 }
 
 // Open opens a lab with these options. ref is a lab of the catalogue, a folder or a Compose file. name is the project's

@@ -79,6 +79,8 @@ type Options struct {
 	// Attached means that ddsctl did not start the project. The helpers' objects are labelled accordingly
 	// (engine.LabelAttached).
 	Attached bool
+	// Temporary means that the lab belongs to one command, without which the client ends.
+	Temporary bool
 	// NoWire and NoClient leave one out.
 	NoWire, NoClient bool
 	// Machines are the machines of a cluster. Each gets a wire.
@@ -207,6 +209,9 @@ func addClient(spec plan.Spec, options Options) error {
 		}
 	}
 	client := service(ClientService, engine.HelperClient, options)
+	if options.Temporary {
+		client.Command = append(client.Command, "--temporary")
+	}
 	// The client keeps the names of stopped nodes inside the lab, also in a project whose own services do not.
 	client.DNSOpts, client.DNSSearch = []string{"ndots:1"}, []string{"."}
 	client.Networks = map[string]*types.ServiceNetworkConfig{}

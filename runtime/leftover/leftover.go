@@ -74,7 +74,7 @@ type Lab struct {
 
 // Item is a single leftover.
 type Item struct {
-	Kind string `json:"kind"` // container, network, volume, table, device, lock, file
+	Kind string `json:"kind"` // container, network, volume, table, device, lock, file, folder
 	Name string `json:"name"`
 	Lab  string `json:"lab,omitempty"`
 	Why  string `json:"why"`

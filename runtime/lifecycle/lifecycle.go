@@ -123,6 +123,8 @@ type UpOptions struct {
 	// KeepNodes starts the existing nodes as they are, even if the specification differs from them in their services,
 	// number or configuration. Only helpers are updated, and only missing dependencies are created.
 	KeepNodes bool
+	// FillVolume, if set, gets each new volume before a container uses it.
+	FillVolume func(context.Context, engine.Volume) error
 
 	keepConfiguration bool // existing nodes are not recreated because their configuration differs
 }
@@ -170,7 +172,7 @@ func (l *Lifecycle) Up(ctx context.Context, spec Spec, options UpOptions, progre
 			return result, nil
 		}
 		run := newRun(l, p, report)
-		run.noWait = options.NoWait
+		run.noWait, run.fillVolume = options.NoWait, options.FillVolume
 		run.labels = userdata.Labels(spec.Project)
 		if !spec.Pods { // a cluster has its own accounts
 			run.owner = owner.Current().Heir(actual)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/owner"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 )
@@ -26,9 +27,11 @@ type run struct {
 	others []plan.Step
 	// mayCrash reports whether the exits of a service are ignored. nil means none.
 	mayCrash func(service string) bool
-	exits    *exitWatch
-	owner    owner.User        // of the objects that it creates
-	labels   map[string]string // for the same objects
+	// fillVolume is UpOptions.FillVolume.
+	fillVolume func(context.Context, engine.Volume) error
+	exits      *exitWatch
+	owner      owner.User        // of the objects that it creates
+	labels     map[string]string // for the same objects
 
 	workers chan struct{}
 	over    []chan struct{} // by step

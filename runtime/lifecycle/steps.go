@@ -25,8 +25,11 @@ func (r *run) do(ctx context.Context, step plan.Step) error {
 	case plan.CreateVolume:
 		spec := *step.Volume
 		spec.Labels = r.mark(spec.Labels)
-		_, err := r.l.engine.CreateVolume(ctx, spec)
-		return err
+		volume, err := r.l.engine.CreateVolume(ctx, spec)
+		if err != nil || r.fillVolume == nil {
+			return err
+		}
+		return r.fillVolume(ctx, volume)
 	case plan.RemoveVolume:
 		return gone(r.l.engine.RemoveVolume(ctx, step.ID))
 	case plan.CreateContainer:

@@ -8,7 +8,7 @@
 //	system.Expect("errors < 1% for 2s", 30*time.Second)
 //
 // Every function ends the test with t.Fatal if it fails, so call them from the test's goroutine. When the test ends, all
-// faults are healed and everything that the package started is removed. Images stay for the next test.
+// faults are healed and everything that the package started is removed.
 //
 // The package needs a container engine, which it finds as the docker command does, but no installed ddsctl. The first
 // test on a machine pulls or builds the Linux program for ddsctl's two helper containers, which can take a few minutes.

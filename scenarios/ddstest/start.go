@@ -2,15 +2,16 @@ package ddstest
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/sandbox"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/origin"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -20,12 +21,16 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 	"github.com/ddsctl/ddsctl/runtime/lock"
+	"github.com/ddsctl/ddsctl/scenarios/copies"
 	"github.com/ddsctl/ddsctl/scenarios/live"
 )
 
-// Start starts a Compose project, given as a folder or a file, or a lab of the catalogue, and waits until it is ready.
-// The workloads of its lab.yaml start too. It works like `ddsctl lab up --trust --free-ports` with an unused name, so tests
-// can run in parallel and beside the same project. The containers, networks and volumes are removed when the test ends.
+// Start starts a private copy of a Compose project, given as a folder or a file, or of a lab of the catalogue, and waits
+// until it is ready. The workloads of its lab.yaml start too. The project is trusted, as with `ddsctl lab up --trust`.
+//
+// The copy has its own name, ports and image tags, and is built from the project's current files. Its volumes start
+// empty, except that it gets a copy of those with a fixed name, and of mounted folders. So tests can run in parallel and
+// beside the same project. The copy is removed when the test ends.
 func Start(t testing.TB, project string) *System {
 	t.Helper()
 	s, action := connect(t), "start "+project
@@ -34,12 +39,21 @@ func Start(t testing.TB, project string) *System {
 		name, value, _ := strings.Cut(entry, "=")
 		variables[name] = value
 	}
-	asked := origin.Asked{Trust: true, FreePorts: true} // the test's own code can do anything that its project could
-	files, err := asked.Open(s.ctx, project, "", variables)
+
+	asked := origin.Asked{Trust: true} // the test's own code can do anything that its project could
+	original, err := asked.Open(s.ctx, project, "", variables)
 	s.must(action, err)
-	name, err := s.unusedName(files.Project.Name)
+	box := s.ownSandbox()
+	name := box.Name(original.Project.Name)
+	original, err = asked.Open(s.ctx, project, name, variables) // under this name, only fixed names lead to volumes
 	s.must(action, err)
-	files, err = asked.Open(s.ctx, project, name, variables)
+	data, err := copies.DataOf(s.ctx, s.engine, original.Project)
+	s.must(action, err)
+
+	asked.Sandbox = box.Path()
+	files, err := asked.Open(s.ctx, project, name, variables)
+	s.must(action, err)
+	notes, err := copies.Prepare(s.ctx, box, files.Project, data)
 	s.must(action, err)
 	spec := files.Spec()
 	spec.Options, err = asked.Words()
@@ -48,14 +62,14 @@ func Start(t testing.TB, project string) *System {
 
 	workloads, err := files.Bind(files.Workloads())
 	s.must(action, err)
-	helpers := helper.Options{Workloads: workload.Pack(workloads)}
+	helpers := helper.Options{Workloads: workload.Pack(workloads), Temporary: true}
 	for _, w := range workloads {
 		expanded, _ := w.Expand() // only the hosts matter, and they have no variables
 		helpers.Targets, helpers.Files = append(helpers.Targets, expanded.Target...), append(helpers.Files, w.TLS.CAFile)
 	}
-	s.removeLater(name)
-	result, err := s.launcher().Up(s.ctx, spec, launch.UpOptions{Helpers: &helpers}, s.progress())
-	for _, warning := range result.Warnings {
+	options := launch.UpOptions{Helpers: &helpers, UpOptions: lifecycle.UpOptions{FillVolume: data.Fill}}
+	result, err := s.launcher().Up(s.ctx, spec, options, s.progress())
+	for _, warning := range slices.Concat(files.Notes, notes, result.Warnings) {
 		t.Log("ddstest: " + warning)
 	}
 	s.must(action, err)
@@ -126,17 +140,22 @@ func (s *System) progress() launch.Show {
 	}}
 }
 
-// unusedName reserves a name for a project. The names repeat from run to run, so that built images are reused. They
-// differ between users and hosts, which may share an engine but not their locks.
-func (s *System) unusedName(project string) (string, error) {
-	host, _ := os.Hostname()
-	owner := sha256.Sum256(fmt.Append(nil, host, lock.Dir()))
-	for n := 1; ; n++ {
-		name := fmt.Sprintf("%s-test-%x-%d", project, owner[:3], n)
-		if free, err := s.reserve(name); free || err != nil {
-			return name, err
-		}
+// ownSandbox returns a new sandbox, whose copies are removed when the test ends. It first removes those of tests and
+// commands that were killed.
+func (s *System) ownSandbox() sandbox.Sandbox {
+	s.t.Helper()
+	if _, err := copies.RemoveAbandoned(s.ctx, s.engine, launch.Show{}); err != nil {
+		s.t.Log(describe("remove what a killed test has left", err))
 	}
+
+	owner, err := copies.Own(s.ctx, s.engine)
+	s.must("prepare a copy", err)
+	s.t.Cleanup(func() {
+		if err := owner.End(s.ctx, launch.Show{}); err != nil {
+			s.t.Error(describe("remove the copy", err))
+		}
+	})
+	return owner.Sandbox
 }
 
 // reserve reports whether nothing in the engine has a project's name, and if so, keeps other tests from using it.

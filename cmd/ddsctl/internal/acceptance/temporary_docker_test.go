@@ -117,7 +117,7 @@ compare:
 func TestAVariantDoesNotLeaveItsCodeUnderTheProjectsImageName(t *testing.T) {
 	p, scenario := newFixedProject(t, "old-code")
 	p.run("scenario", "run", scenario)
-	require.Equal(t, []string{p.name + "-web:latest"}, p.tags())
+	require.Empty(t, p.tags())
 
 	p.compose("up", "--detach")
 	require.Equal(t, "new", p.inNode("web", "cat /version"))

@@ -117,6 +117,7 @@ func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.
 	lab.SetInterval(sweepInterval)
 	result, err := sweep.Run(ctx, lab, options)
 	closeProgress()
+	result.Project = o.sandbox.Original(result.Project)
 	if o.stays {
 		err = errors.Join(err, o.stopTarget(ctx, lab))
 	}

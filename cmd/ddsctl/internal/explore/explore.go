@@ -24,6 +24,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/internal/sandbox"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -57,6 +58,7 @@ type Options struct {
 	// stays is true if the lab keeps running afterwards.
 	stays    bool
 	attached bool
+	sandbox  sandbox.Sandbox // of a private copy, whose results have the name of its original
 	traffic  []workload.Spec
 	target   workload.Spec // for Target
 	// noTraffic is the reason why a dry run is all that is possible, or nil.
@@ -102,6 +104,15 @@ func Run(ctx context.Context, ws *workspace.Workspace, o Options, ref string) (e
 		return exit.Usagef("--model is for a simulation: add --simulated")
 	}
 	request := workspace.Request{Ref: ref, Source: o.Source, IfRunning: workspace.Reuse, DryRun: o.DryRun}
+	return ws.ForTest(ctx, request, o.Keep, func(ws *workspace.Workspace, request workspace.Request) error {
+		return exploreLab(ctx, ws, o, request, before)
+	})
+}
+
+// exploreLab explores real containers.
+func exploreLab(
+	ctx context.Context, ws *workspace.Workspace, o Options, request workspace.Request, before explore.Result,
+) (err error) {
 	request.Check = func(files *labs.Lab, _ engine.State) error {
 		return cmp.Or(o.checkPage(files), o.use(setup.DeclaredTraffic(files)))
 	}
@@ -126,7 +137,7 @@ func Run(ctx context.Context, ws *workspace.Workspace, o Options, ref string) (e
 	if err := o.use(runningTraffic(ctx, lab)); err != nil {
 		return err
 	}
-	o.attached = up.Lab.Attached()
+	o.attached, o.sandbox = up.Lab.Attached(), ws.Sandbox
 	o.Hide = func(text string) string { return workload.Hide(text, o.traffic...) }
 	o.describe(up.Lab, lab.Definition)
 	o.stays = o.Keep || !up.Started()
@@ -239,6 +250,8 @@ func tryFaults(
 	if err != nil {
 		return err
 	}
+	result.Project = o.sandbox.Original(result.Project)
+	result.Healthy.Project = result.Project
 	if !o.stays {
 		result.Broken, result.Repair = "", ""
 	}

@@ -26,14 +26,38 @@ type ownProject struct {
 	switched bool           // a run has needed another variant
 }
 
+// withLab calls play once the runs know their lab: a running one, or else a private copy. Afterwards it undoes what the
+// runs have done to the lab.
+func (r *scenarioRuns) withLab(ctx context.Context, play func() error) error {
+	request, err := r.named(ctx)
+	if err != nil {
+		return err
+	}
+
+	return r.ws.ForTest(ctx, request, r.options.Keep, func(ws *workspace.Workspace, lab workspace.Request) error {
+		r.ws, r.lab = ws, lab
+		defer r.end(ctx)
+		return play()
+	})
+}
+
 // request returns the request for the lab of an entry.
-func (r *scenarioRuns) request(ctx context.Context, entry script.Compare) (workspace.Request, error) {
-	request := workspace.Request{Ref: r.found.Lab(), Source: r.source(entry), IfRunning: workspace.Adapt}
-	request.Source.Name = r.options.Name
-	request.AnyVariant = !namesVariant(r.found.Scenario)
+func (r *scenarioRuns) request(entry script.Compare) workspace.Request {
+	request := r.lab
+	if !request.AnyVariant {
+		request.Source.Variant = r.source(entry).Variant
+	}
 	if r.started != nil { // each run gets it as its files describe it
 		request.IfRunning = workspace.Update
 	}
+	return request
+}
+
+// named returns the request for the lab that the scenario and the flags name.
+func (r *scenarioRuns) named(ctx context.Context) (workspace.Request, error) {
+	request := workspace.Request{Ref: r.found.Lab(), Source: r.source(script.Compare{}), IfRunning: workspace.Adapt}
+	request.Source.Name = r.options.Name
+	request.AnyVariant = !namesVariant(r.found.Scenario)
 	if r.ws.Named == "" {
 		return request, nil
 	}

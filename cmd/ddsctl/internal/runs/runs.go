@@ -53,16 +53,17 @@ func Run(ctx context.Context, ws *workspace.Workspace, o Options, ref string) er
 		return err
 	}
 	runs := &scenarioRuns{ws: ws, options: o, found: found, store: store.New(o.Out)}
-	defer runs.end(ctx)
-	for range o.Repeat {
-		if err := runs.round(ctx, curve.Entries(found.Scenario)); err != nil {
-			return err
+	return runs.withLab(ctx, func() error {
+		for range o.Repeat {
+			if err := runs.round(ctx, curve.Entries(found.Scenario)); err != nil {
+				return err
+			}
+			if ctx.Err() != nil {
+				break
+			}
 		}
-		if ctx.Err() != nil {
-			break
-		}
-	}
-	return runs.tell(ctx)
+		return runs.tell(ctx)
+	})
 }
 
 // scenarioRuns are the runs of one command.
@@ -73,6 +74,7 @@ type scenarioRuns struct {
 	modelFile string // that Measure will write, or ""
 	store     store.Store
 
+	lab     workspace.Request  // see withLab
 	started *workspace.Ensured // the lab, if it was started for the runs
 	project *ownProject        // the user's own project, if it existed before the runs
 	traffic []workload.Spec    // of the last run
@@ -120,8 +122,10 @@ func (r *scenarioRuns) one(ctx context.Context, entry script.Compare, earlier []
 		r.traffic = Specs(used.started)
 	}
 	show := newTimeline(r.ws, r.found.Scenario)
-	run, err := play.Run(ctx, used, r.found.Scenario, play.Options{Scenario: r.found.Name, Lab: lab.Slug, Project: lab.Project, Seed: r.options.Seed,
-		Entry: entry, Environment: Environment(ctx, r.ws), HistoryFile: folder.File, Progress: show.event})
+	run, err := play.Run(ctx, used, r.found.Scenario, play.Options{
+		Scenario: r.found.Name, Lab: lab.Slug, Project: r.ws.Sandbox.Original(lab.Project), Seed: r.options.Seed,
+		Entry: entry, Environment: Environment(ctx, r.ws), HistoryFile: folder.File, Progress: show.event,
+	})
 	show.close()
 	if err := used.giveBack(ctx); err != nil {
 		r.ws.Warn(err.Error())
@@ -162,11 +166,7 @@ func (r *scenarioRuns) command(seed uint64) string {
 
 // up starts the scenario's lab in the required variant, or uses the one that is running in that variant.
 func (r *scenarioRuns) up(ctx context.Context, entry script.Compare) (*live.Lab, error) {
-	request, err := r.request(ctx, entry)
-	if err != nil {
-		return nil, err
-	}
-
+	request := r.request(entry)
 	r.traffic = r.found.Scenario.Workloads
 	request.Check = func(lab *labs.Lab, state engine.State) error {
 		if err := cmp.Or(r.checkModelFile(lab), r.bind(lab)); err != nil {

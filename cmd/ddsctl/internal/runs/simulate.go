@@ -208,8 +208,12 @@ func Measure(ctx context.Context, ws *workspace.Workspace, o Options, ref string
 		return err
 	}
 	runs := &scenarioRuns{ws: ws, options: o, found: found, modelFile: o.Out}
-	defer runs.end(ctx)
-	running, err := runs.up(ctx, script.Compare{})
+	return runs.withLab(ctx, func() error { return runs.measure(ctx) })
+}
+
+func (r *scenarioRuns) measure(ctx context.Context) error {
+	ws, found := r.ws, r.found
+	running, err := r.up(ctx, script.Compare{})
 	if err != nil {
 		return err
 	}
@@ -217,7 +221,7 @@ func Measure(ctx context.Context, ws *workspace.Workspace, o Options, ref string
 	if running.Definition == nil {
 		return fmt.Errorf("measure %s: %w", running.Project, running.DefinitionError)
 	}
-	if err := runs.checkModelFile(running.Definition); err != nil {
+	if err := r.checkModelFile(running.Definition); err != nil {
 		return err
 	}
 	client, err := running.Traffic(ctx)
@@ -237,9 +241,9 @@ func Measure(ctx context.Context, ws *workspace.Workspace, o Options, ref string
 	}
 	e := Environment(ctx, ws)
 	m.Measured = fmt.Sprintf("%s on %s/%s, kernel %s, %d CPUs", time.Now().Format(time.DateOnly), e.OS, e.Arch, e.Kernel, e.CPUs)
-	if err := wholefile.Write(o.Out, 0o644, m.Encode); err != nil {
+	if err := wholefile.Write(r.modelFile, 0o644, m.Encode); err != nil {
 		return fmt.Errorf("write the model: %w", err)
 	}
-	_, err = fmt.Fprintln(ws.Stdout, o.Out)
+	_, err = fmt.Fprintln(ws.Stdout, r.modelFile)
 	return err
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 	"github.com/ddsctl/ddsctl/runtime/plan"
+	"github.com/ddsctl/ddsctl/scenarios/copies"
 )
 
 // Detach heals the active faults of an attached project and removes ddsctl's helpers.
@@ -122,13 +123,13 @@ func (ws *Workspace) DownName(ctx context.Context, all []Lab, args []string) (st
 
 // HasNamed reports whether a command has named the lab that it has picked to remove. word is its argument, or "".
 //
-// The name of an original does not name its copy. A command without an argument names the only lab, unless LabVariable
-// names another one. If that lab is a user's own project, it must also be the one in the working directory, or be
-// running while the working directory has no project.
+// The name of an original does not name its copy, except for the one that a test has kept in its place. A command
+// without an argument names the only lab, unless LabVariable names another one. If that lab is a user's own project, it
+// must also be the one in the working directory, or be running while the working directory has no project.
 func (ws *Workspace) HasNamed(ctx context.Context, lab Lab, word string) bool {
 	switch {
 	case word != "":
-		return word != lab.Slug || lab.isNamed(word)
+		return word != lab.Slug || lab.isNamed(word) || lab.isKeptCopyOf(word)
 	case ws.DefaultLab != "":
 		return lab.Preferred
 	case lab.Disposable(), lab.Matches("."):
@@ -171,7 +172,7 @@ func sameFolder(a, b string) bool {
 }
 
 // isPrivateCopy reports whether the lab is in the sandbox of this command or of another one.
-func (l Lab) isPrivateCopy() bool { return l.private || l.sandbox != "" }
+func (l Lab) isPrivateCopy() bool { return l.copyIn != "" || l.sandbox != "" }
 
 // DataVolumes returns the volumes that hold a user's data. A private copy has none.
 func (l Lab) DataVolumes() []userdata.Volume {
@@ -224,7 +225,8 @@ func (ws *Workspace) Down(ctx context.Context, name string, options lifecycle.Do
 	}
 	name = ws.Sandbox.Name(name)
 	before, _ := ws.client.State(ctx, name) // the launcher reports an error
-	options.Private = options.Private || ws.labFrom(name, before).isPrivateCopy()
+	lab := ws.labFrom(name, before)
+	options.Private = options.Private || lab.isPrivateCopy()
 	progress := ws.Progress()
 	result, err := ws.Launcher().Down(ctx, name, options, console.Steps(progress))
 	progress.Close()
@@ -234,6 +236,11 @@ func (ws *Workspace) Down(ctx context.Context, name string, options lifecycle.Do
 	ws.Warn(result.Warnings...)
 	if !options.DryRun && result.Changed() && origin.Of(before).Source != labs.SourceCatalogue {
 		if err := ws.RemoveVariantImages(ctx, name); err != nil {
+			ws.Warn(err.Error())
+		}
+	}
+	if !options.DryRun && lab.copyIn != "" {
+		if err := copies.RemoveIfEmpty(ctx, ws.client, lab.copyIn); err != nil {
 			ws.Warn(err.Error())
 		}
 	}

@@ -24,6 +24,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
+	"github.com/ddsctl/ddsctl/scenarios/copies"
 )
 
 // Request describes the lab that a command needs.
@@ -51,6 +52,8 @@ type Request struct {
 	Adjust func(*labs.Lab)
 	// WorkloadInputs, if set, is another lab whose variables and CSV files the workloads read.
 	WorkloadInputs *labs.Lab
+	// Data, if set, is copied into the new volumes of a private copy.
+	Data *copies.Data
 	// Helpers are the kinds of the services that Adjust adds as helpers, by their names.
 	Helpers map[string]string
 	// OnImage, if set, also gets the progress of the images, one call at a time.
@@ -174,8 +177,12 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 	}
 	box := sandbox.Sandbox(r.Source.Sandbox)
 	if !r.DryRun {
-		if err := ws.copyMounts(ctx, box, spec.Project); err != nil {
+		notes, err := copies.Prepare(ctx, box, spec.Project, r.Data)
+		if err != nil {
 			return err
+		}
+		for _, note := range notes {
+			ws.Say("note: %s", note)
 		}
 	}
 	if mountsAgain := r.Scale == nil && !e.Kept; mountsAgain && !r.DryRun {
@@ -219,7 +226,7 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 		}
 	}
 	options := launch.UpOptions{Scale: r.Scale, Helpers: helpers, UpOptions: lifecycle.UpOptions{
-		ForceRecreate: r.ForceRecreate, NoWait: r.NoWait, DryRun: r.DryRun, KeepNodes: e.Kept}}
+		ForceRecreate: r.ForceRecreate, NoWait: r.NoWait, DryRun: r.DryRun, KeepNodes: e.Kept, FillVolume: r.Data.Fill}}
 	e.Result, err = ws.Launcher().Up(ctx, spec, options, steps)
 	if err == nil && e.Kept && !r.DryRun && e.Before.Condition == Stopped {
 		err = e.resumeOrphans(ctx, steps)
@@ -269,6 +276,7 @@ func (r Request) adviseFreePorts(err error, name string) error {
 // helpers returns the options for ddsctl's own containers in the lab, and the workloads in them.
 func (r Request) helpers(lab *labs.Lab) (*helper.Options, []workload.Spec, error) {
 	options := &helper.Options{NoWire: r.NoWire, NoClient: r.NoClient, Own: r.Helpers}
+	options.Temporary = r.Source.Sandbox != "" && !r.Source.Keep
 	if r.Source.NoTraffic {
 		return options, nil, nil
 	}
@@ -295,7 +303,8 @@ func (l Lab) Again() Request {
 func (l Lab) AgainFrom(ref string) Request {
 	r := l.Again()
 	was := r.Source.Asked
-	r.Ref, r.Source.Asked = ref, origin.Asked{FreePorts: was.FreePorts, NoTraffic: was.NoTraffic, Sandbox: was.Sandbox}
+	r.Ref, r.Source.Asked = ref, origin.Asked{FreePorts: was.FreePorts, NoTraffic: was.NoTraffic}
+	r.Source.Sandbox, r.Source.Keep = was.Sandbox, was.Keep
 	return r
 }
 
@@ -329,11 +338,8 @@ func (e *Ensured) Cleanup(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
 	defer cancel()
 	if _, err := e.ws.Down(ctx, e.Lab.Name, lifecycle.DownOptions{KeepVolumes: e.hadData}); err != nil {
-		retry := "try again, and delete its data: ddsctl lab down " + e.Lab.Name + " --volumes"
-		if e.hadData {
-			retry = "ddsctl lab down " + e.Lab.Name + " --keep-volumes"
-		}
-		return hint.Wrap(fmt.Errorf("remove the lab that this command started: %w", err), "%s", retry)
+		err = fmt.Errorf("remove the lab that this command started: %w", err)
+		return hint.Wrap(err, "try again: %s", e.Lab.DownCommand())
 	}
 	return nil
 }

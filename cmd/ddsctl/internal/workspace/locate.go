@@ -115,8 +115,9 @@ func (r Request) startedBefore(ctx context.Context, all []Lab) (Lab, bool) {
 		folder = filepath.Dir(folder)
 	}
 
-	found := slices.DeleteFunc(Having(withoutPrivate(all), Running, Stopped), func(l Lab) bool {
-		return l.Attached() || !l.startedIn(folder) || cmp.Or(r.Source.Name, l.Name) != l.Name
+	found := slices.DeleteFunc(Having(all, Running, Stopped), func(l Lab) bool {
+		isOriginal := !l.Attached() && l.copyIn == ""
+		return !isOriginal || !l.startedIn(folder) || cmp.Or(r.Source.Name, l.Name) != l.Name
 	})
 	if len(found) == 0 {
 		return Lab{}, false

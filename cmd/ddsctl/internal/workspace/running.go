@@ -32,7 +32,8 @@ type Lab struct {
 
 	variables    *startVariables    // nil if it has none
 	sandbox      sandbox.Sandbox    // of the workspace that has found it
-	private      bool               // it is a copy in the sandbox of another command
+	copyIn       sandbox.Sandbox    // the sandbox of another command, if the lab is a copy in one
+	kept         bool               // it is a copy that the user has asked to keep
 	composeNodes []engine.Container // see TakenOver
 }
 
@@ -84,7 +85,9 @@ func (ws *Workspace) Labs(ctx context.Context) ([]Lab, error) {
 func (ws *Workspace) labFrom(name string, state engine.State) Lab {
 	from := origin.Of(state)
 	lab := Lab{Name: name, Slug: from.Slug, Source: from.Source, State: state, sandbox: ws.Sandbox}
-	lab.private = from.Asked.Sandbox != "" && ws.Sandbox == ""
+	if ws.Sandbox == "" {
+		lab.copyIn, lab.kept = sandbox.Sandbox(from.Asked.Sandbox), from.Asked.Keep
+	}
 	lab.Condition = ws.conditionOf(lab)
 	lab.variables = ws.startVariablesOf(lab)
 
@@ -103,10 +106,10 @@ func (l Lab) isNamed(word string) bool { return l.sandbox.Name(word) == l.Name }
 // Matches reports whether a word refers to this lab, by its name, its slug or the folder that it was started from. Only
 // its name refers to the private copy of another command.
 func (l Lab) Matches(word string) bool {
-	if l.private {
+	if l.isPrivate() {
 		return l.isNamed(word)
 	}
-	if l.isNamed(word) || word == l.Slug {
+	if l.isNamed(word) || word == l.Slug || l.isKeptCopyOf(word) {
 		return true
 	}
 	if !LooksLikePath(word) {

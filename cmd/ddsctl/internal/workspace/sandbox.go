@@ -3,118 +3,67 @@ package workspace
 import (
 	"context"
 	"errors"
-	"fmt"
-	"io"
-	"io/fs"
-	"os"
 	"slices"
 	"strings"
 
-	"github.com/compose-spec/compose-go/v2/types"
-
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/sharing"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/internal/base/text/quote"
 	"github.com/ddsctl/ddsctl/internal/sandbox"
-	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/lifecycle"
-	"github.com/ddsctl/ddsctl/runtime/supply"
+	"github.com/ddsctl/ddsctl/scenarios/copies"
 )
 
 // InSandbox calls use with a workspace in which each lab that starts is a private copy (see package sandbox), and in
 // which no other lab can be found. That also holds for the workspaces and processes that get its Config. Afterwards it
 // removes the copies with their volumes and images, and the sandbox's folder, even if ctx has ended.
 func (ws *Workspace) InSandbox(ctx context.Context, use func(*Workspace) error) (err error) {
-	if _, err := ws.Reach(ctx); err != nil {
+	client, err := ws.Reach(ctx)
+	if err != nil {
 		return err
 	}
+	ws.removeAbandonedCopies(ctx)
 
-	inside := *ws
-	inside.DefaultLab, inside.Named = "", ""
-	if inside.Sandbox, err = sandbox.New(ws.sharedTemporaryFolder(ctx)); err != nil {
+	done := ws.Waiting(checkingFolders)
+	owner, err := copies.Own(ctx, client)
+	done()
+	if err != nil {
 		return err
 	}
 	defer func() {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
-		defer cancel()
-		err = errors.Join(err, inside.removeCopies(ctx), inside.removeSandboxFolder(ctx))
+		progress := ws.Progress()
+		defer progress.Close()
+		err = errors.Join(err, owner.End(ctx, console.Steps(progress)))
 	}()
 
-	if err := sharing.Mark(inside.Sandbox.Path()); err != nil {
-		return fmt.Errorf("prepare a temporary folder: %w", err)
-	}
-	return use(&inside)
+	return use(ws.within(owner.Sandbox))
 }
 
-// removeCopies removes the labs and the images of the sandbox.
-func (ws *Workspace) removeCopies(ctx context.Context) error {
-	all, err := ws.Labs(ctx)
-	for _, l := range all {
-		if failure := ws.removeCopy(ctx, l.Name); failure != nil {
-			err = errors.Join(err, hint.Wrap(fmt.Errorf("remove the copy %s: %w", l.Name, failure),
-				"`ddsctl lab down %s --volumes` deletes it with its data, and leaves the original alone", l.Name))
-		}
-	}
-	if err != nil {
-		return err
-	}
-
-	return ws.removeImages(ctx, func(ref string) bool { return strings.Contains(ref, ws.Sandbox.Suffix()) })
+// within returns a workspace that only sees the copies of a sandbox.
+func (ws *Workspace) within(box sandbox.Sandbox) *Workspace {
+	inside := *ws
+	inside.Sandbox, inside.DefaultLab, inside.Named = box, "", ""
+	return &inside
 }
 
-// removeCopy removes a lab of the sandbox with all its volumes.
-func (ws *Workspace) removeCopy(ctx context.Context, name string) error {
+// removeAbandonedCopies removes the copies of commands that were killed. A failure does not stop this command.
+func (ws *Workspace) removeAbandonedCopies(ctx context.Context) {
 	progress := ws.Progress()
-	defer progress.Close()
-	_, err := ws.Launcher().Down(ctx, name, lifecycle.DownOptions{Private: true}, console.Steps(progress))
-	return err
-}
+	removed, err := copies.RemoveAbandoned(ctx, ws.client, console.Steps(progress))
+	progress.Close()
 
-// copyMounts copies the mounted files that a project in a sandbox needs.
-func (ws *Workspace) copyMounts(ctx context.Context, box sandbox.Sandbox, project *types.Project) error {
-	unreadable, err := box.CopyMounts(ctx, project)
-	if len(unreadable) > 0 {
-		ws.Say("note: the copy lacks what you may not read, such as %s", slices.Min(unreadable))
+	if len(removed) > 0 {
+		ws.Say("note: removed %s, which an interrupted command had left", strings.Join(removed, ", "))
 	}
-	return err
-}
-
-// removeSandboxFolder needs a container for the files that containers have written as other users.
-func (ws *Workspace) removeSandboxFolder(ctx context.Context) error {
-	dir := ws.Sandbox.Path()
-	err := os.RemoveAll(dir)
-	if runner, ok := ws.client.(sharing.Runner); ok && errors.Is(err, fs.ErrPermission) {
-		if err = ws.emptySandboxFolder(ctx, runner); err == nil {
-			err = os.RemoveAll(dir)
-		}
+	if err != nil && ctx.Err() == nil {
+		ws.Warn(err.Error())
 	}
-	if err != nil {
-		return hint.Wrap(fmt.Errorf("remove a temporary folder: %w", err), "delete %s as root", quote.Path(dir))
-	}
-	return nil
-}
-
-func (ws *Workspace) emptySandboxFolder(ctx context.Context, runner sharing.Runner) error {
-	images, err := ws.Supply(ctx)
-	if err != nil {
-		return err
-	}
-	ids, err := images.Ensure(ctx, []supply.Request{{Ref: supply.Base}}, nil)
-	if err != nil {
-		return err
-	}
-
-	const target = "/sandbox"
-	spec := engine.ContainerSpec{Name: ws.Sandbox.Name("ddsctl-cleanup"), NetworkMode: "none"}
-	spec.Service.Image, spec.Service.User = ids[supply.Base], "0"
-	spec.Service.Entrypoint = types.ShellCommand{"find", target, "-mindepth", "1", "-delete"}
-	spec.Mounts = []engine.Mount{{Kind: engine.MountBind, Source: ws.Sandbox.Path(), Target: target}}
-	_, err = runner.RunContainer(ctx, spec, io.Discard, io.Discard) // the caller notices what is left
-	return err
 }
 
 // withoutPrivate leaves out the copies of other commands, which are only used if they are named.
 func withoutPrivate(labs []Lab) []Lab {
-	return slices.DeleteFunc(slices.Clone(labs), func(l Lab) bool { return l.private })
+	return slices.DeleteFunc(slices.Clone(labs), func(l Lab) bool { return l.isPrivate() })
 }
+
+// isPrivate reports whether the lab is a copy that another command uses, and that the user has not asked to keep.
+func (l Lab) isPrivate() bool { return l.copyIn != "" && !l.kept }
+
+// isKeptCopyOf reports whether the lab is the copy that a test with --keep has left of the project with this name.
+func (l Lab) isKeptCopyOf(name string) bool { return l.kept && l.copyIn.Name(name) == l.Name }

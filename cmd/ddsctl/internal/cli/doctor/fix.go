@@ -3,7 +3,9 @@ package doctor
 import (
 	"context"
 	"errors"
+	"maps"
 	"path/filepath"
+	"slices"
 
 	"github.com/adrg/xdg"
 
@@ -16,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 	"github.com/ddsctl/ddsctl/runtime/lock"
 	"github.com/ddsctl/ddsctl/runtime/wire"
+	"github.com/ddsctl/ddsctl/scenarios/copies"
 )
 
 type fixOptions struct {
@@ -46,7 +49,15 @@ func doctorFix(ctx context.Context, ws *workspace.Workspace, o fixOptions) error
 	if err != nil {
 		return hint.Wrap(err, "--no-wire skips the kernel")
 	}
-	result := fixResult{DryRun: o.dryRun, Removed: found.Items()}
+	abandoned, err := abandonedCopies(ctx, client, o.labs)
+	if err != nil {
+		return err
+	}
+	for _, group := range abandoned {
+		found.Labs = slices.DeleteFunc(found.Labs, func(l leftover.Lab) bool { return group.Sandbox.Has(l.Name) })
+	}
+
+	result := fixResult{DryRun: o.dryRun, Removed: append(found.Items(), itemsOf(abandoned)...)}
 	if len(result.Removed) == 0 {
 		ws.Say("nothing to clean up")
 		if ws.Format == output.Table {
@@ -64,11 +75,37 @@ func doctorFix(ctx context.Context, ws *workspace.Workspace, o fixOptions) error
 	}
 	progress := ws.Progress()
 	err = place.Remove(ctx, found, console.Steps(progress).Step)
+	for _, group := range abandoned {
+		err = errors.Join(err, group.Remove(ctx, client, console.Steps(progress)))
+	}
 	progress.Close()
 	if err == nil {
 		ws.Say("removed %s", console.Count(len(result.Removed), "leftover"))
 	}
 	return err
+}
+
+// abandonedCopies returns the private copies of commands that were killed. If labs are named, it only returns those,
+// and their copies.
+func abandonedCopies(ctx context.Context, e copies.Engine, labs []string) ([]copies.Group, error) {
+	groups, err := copies.Abandoned(ctx, e)
+	return slices.DeleteFunc(groups, func(g copies.Group) bool {
+		isNamed := func(name string) bool { return !g.Copies[g.Sandbox.Name(name)].Empty() }
+		return len(labs) > 0 && !slices.ContainsFunc(labs, isNamed)
+	}), err
+}
+
+func itemsOf(abandoned []copies.Group) (items []leftover.Item) {
+	const why = "the command that started this private copy has ended"
+	for _, group := range abandoned {
+		var found leftover.Found
+		for _, name := range slices.Sorted(maps.Keys(group.Copies)) {
+			found.Labs = append(found.Labs, leftover.Lab{Name: name, Why: why, Made: group.Copies[name]})
+		}
+		items = append(items, found.Items()...)
+		items = append(items, leftover.Item{Kind: "folder", Name: group.Sandbox.Path(), Why: why})
+	}
+	return items
 }
 
 func showLeftovers(con *console.Console, result fixResult) error {

@@ -23,12 +23,14 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "explore [LAB|DIR]",
 		Short: "Try one fault after another, and measure what users notice",
-		Long: `Finds the weak points of a running lab, of an attached project, or of a lab that
-it starts. It measures the healthy lab, and then tries one fault after another
-while the traffic runs: nodes are killed, paused and slowed down; links are cut,
-delayed and lose packets. It heals each fault and waits until the lab has
-recovered. If several nodes do the same job, such as replicas, it tries only one
-of them. At the end, it kills pairs of nodes.
+		Long: `Finds the weak points of a running lab or an attached project. If the lab is not
+running, it starts a private copy of the lab and its data.
+
+It measures the healthy lab, and then tries one fault after another while the
+traffic runs: nodes are killed, paused and slowed down; links are cut, delayed
+and lose packets. It heals each fault and waits until the lab has recovered. If
+several nodes do the same job, such as replicas, it tries only one of them. At
+the end, it kills pairs of nodes.
 
 The result lists the weak points, worst first, each with a command that
 reproduces it.

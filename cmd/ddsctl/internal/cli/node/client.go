@@ -25,6 +25,7 @@ type nodeClientOptions struct {
 	workloads string
 	socket    string
 	name      string
+	temporary bool
 }
 
 func newClientCommand(con *console.Console) *cobra.Command {
@@ -38,6 +39,7 @@ func newClientCommand(con *console.Console) *cobra.Command {
 	cmd.Flags().StringVar(&o.workloads, "workloads", o.workloads, "file with the lab's workloads, as a YAML or JSON list")
 	cmd.Flags().StringVar(&o.socket, "socket", o.socket, "path of the control socket")
 	cmd.Flags().StringVar(&o.name, "name", helper.ClientService, "name of the client as a node of the lab")
+	cmd.Flags().BoolVar(&o.temporary, "temporary", false, "end if the command that started the lab is gone")
 	return cmd
 }
 
@@ -54,10 +56,17 @@ func nodeClient(ctx context.Context, con *console.Console, o nodeClientOptions) 
 	if err != nil {
 		return err
 	}
-	both, ctx := errgroup.WithContext(ctx)
-	both.Go(func() error { return role.Run(ctx) })
-	both.Go(func() error { return control.Serve(ctx, listener, control.Merge(role.Handlers(), drive.Handlers())) })
-	return both.Wait()
+
+	parts, ctx := errgroup.WithContext(ctx)
+	handlers := control.Merge(role.Handlers(), drive.Handlers())
+	if o.temporary {
+		owner := trafficclient.NewOwner()
+		handlers = control.Merge(handlers, owner.Handlers())
+		parts.Go(func() error { return owner.Watch(ctx) })
+	}
+	parts.Go(func() error { return role.Run(ctx) })
+	parts.Go(func() error { return control.Serve(ctx, listener, handlers) })
+	return parts.Wait()
 }
 
 // readWorkloads reads a list of workloads. If the file does not exist, the list is empty.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/sharing"
+	"github.com/ddsctl/ddsctl/runtime/sharing"
 )
 
 func newLookCommand(con *console.Console) *cobra.Command {

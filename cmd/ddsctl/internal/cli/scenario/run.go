@@ -14,13 +14,14 @@ func newRunCommand(ws *workspace.Workspace) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "run SCENARIO|FILE",
 		Short: "Run a scenario on its lab, and check its expectations",
-		Long: `Runs a scenario: starts the lab if it is not running, heals active faults, runs
-the phases, heals again, and checks the expectations. The data and the report
-are saved in a new folder.
+		Long: `Runs a scenario: heals active faults, runs the phases, heals again, and checks
+the expectations. The data and the report are saved in a new folder.
+
+A running lab is used as it is. Otherwise the scenario runs on a private copy of
+the lab and its data, which is removed afterwards unless you use --keep.
 
 If you interrupt the run (Ctrl-C), its faults are healed and the report covers
-the time until then. A lab that was started for the run is removed afterwards,
-unless you use --keep.
+the time until then.
 
 Exits with code 0 if every expectation holds, and with code 4 if one fails or
 could not be evaluated.`,

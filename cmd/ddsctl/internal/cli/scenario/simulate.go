@@ -66,7 +66,7 @@ then many at once. The lab's own traffic is paused meanwhile.
 
 The model is written to SCENARIO` + model.Ending + ` next to the scenario's file, or in
 the working directory for a built-in scenario. If the lab is not running,
-it is started, and removed afterwards unless you use --keep.`,
+a private copy is started, and removed afterwards unless you use --keep.`,
 		Example: `  ddsctl scenario measure shard-loss
   ddsctl scenario measure ./tests/loss.yaml --keep`,
 		Args:              command.Positional(cobra.ExactArgs(1)),

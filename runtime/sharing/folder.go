@@ -7,16 +7,21 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/adrg/xdg"
-
 	"github.com/ddsctl/ddsctl/internal/base/files/witness"
+	"github.com/ddsctl/ddsctl/internal/sandbox"
 )
+
+// TemporaryFolder returns the Folder of a Probe, or the system's temporary folder if no Probe can run.
+func TemporaryFolder(ctx context.Context, e Engine) string {
+	folder := os.TempDir()
+	_ = WithProbe(ctx, e, func(p Probe) { folder = p.Folder(ctx) }) // Mounts.Check reports what matters
+	return folder
+}
 
 // Folder returns a folder for temporary files that containers will mount. That is the system's temporary folder, unless
 // the engine only sees ddsctl's cache, which is below the home folder. Check reports it if the engine sees neither.
 func (p Probe) Folder(ctx context.Context) string {
-	cache := filepath.Join(xdg.CacheHome, "ddsctl", "copies")
-	for _, folder := range []string{os.TempDir(), cache} {
+	for _, folder := range sandbox.Parents() {
 		if seen, err := p.seesMarkerIn(ctx, folder); err == nil && seen {
 			return folder
 		}

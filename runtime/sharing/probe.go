@@ -13,9 +13,11 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/internal/base/files/witness"
 	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/supply"
 )
 
 // Runner is an engine that can run a container to its end.
@@ -29,6 +31,38 @@ type Probe struct {
 	Engine  Runner
 	Address string // of the engine
 	Image   string // the ID of ddsctl/node
+}
+
+// Engine is a container engine or a cluster.
+type Engine interface {
+	Address() string
+}
+
+// WithProbe calls use, unless the engine is a cluster, which mounts nothing of this machine.
+func WithProbe(ctx context.Context, e Engine, use func(Probe)) error {
+	containers, ok := e.(interface {
+		Runner
+		supply.Engine
+	})
+	if !ok {
+		return nil
+	}
+
+	supplier := supply.New(containers, supply.Options{Address: e.Address()})
+	release, err := supplier.Hold(ctx)
+	if err != nil {
+		return err
+	}
+	defer release()
+
+	const node = images.Prefix + images.Node
+	ids, err := supplier.Ensure(ctx, []supply.Request{{Ref: node}}, nil)
+	if err != nil {
+		return err
+	}
+
+	use(Probe{Engine: containers, Address: e.Address(), Image: ids[node]})
+	return nil
 }
 
 // question is a path with some of the files that this machine has there.
