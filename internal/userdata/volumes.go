@@ -71,14 +71,15 @@ func Volumes(state engine.State) []Volume {
 	return volumes
 }
 
-// AsUsers returns a state in which no volume counts as part of a teaching lab. The labels of a volume cannot be
-// changed, so they still say that after its lab has become a user's own project.
+// AsUsers returns a state in which no named volume counts as part of a teaching lab. The labels of a volume cannot
+// be changed, so they still say that after its lab has become a user's own project.
 func AsUsers(state engine.State) engine.State {
 	state.Volumes = slices.Clone(state.Volumes)
 	for i := range state.Volumes {
-		v := &state.Volumes[i]
-		v.Labels = maps.Clone(v.Labels)
-		delete(v.Labels, LabelDisposable)
+		if v := &state.Volumes[i]; v.Key != "" {
+			v.Labels = maps.Clone(v.Labels)
+			delete(v.Labels, LabelDisposable)
+		}
 	}
 
 	return state

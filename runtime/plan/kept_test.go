@@ -33,7 +33,8 @@ func TestWhatDockerComposeHasTakenOverStays(t *testing.T) {
 		Networks: []engine.Network{{ID: "n", Name: "lab_default", Labels: own}, {ID: "m", Name: "lab_old", Labels: own}},
 		Volumes:  []engine.Volume{{Name: "lab_data", Key: "data", Labels: own}, {Name: "lab_ddsctl-journal", Key: "ddsctl-journal", Labels: own}},
 	}
-	require.Equal(t, lines("remove container lab-ddsctl-client-1\nremove network lab_old\nremove volume lab_ddsctl-journal"), lines(Teardown(actual, DeleteData).String()))
+	want := "remove container lab-ddsctl-client-1\nremove network lab_old\nremove volume lab_ddsctl-journal"
+	require.Equal(t, lines(want), lines(Teardown(actual, DeleteData).String()))
 }
 
 func TestNoNodeWaitsUntilTheClientHasStopped(t *testing.T) {

@@ -381,7 +381,8 @@ volumes: {data: {}}
 func TestAVolumeThatOutlivedItsContainerGoes(t *testing.T) {
 	made := strings.Repeat("1a2b", 16)
 	labels := map[string]string{engine.LabelProject: "lab", engine.LabelLab: "lab", engine.LabelSource: "catalogue"}
-	p := Teardown(engine.State{Volumes: []engine.Volume{{Name: made, Labels: labels}, {Name: "lab_data", Key: "data", Labels: labels}}}, DeleteAnonymous)
+	volumes := []engine.Volume{{Name: made, Labels: labels}, {Name: "lab_data", Key: "data", Labels: labels}}
+	p := Teardown(engine.State{Volumes: volumes}, DeleteAnonymous)
 	require.Len(t, p.Steps, 1, "a person's data stays")
 	require.Equal(t, made, p.Steps[0].ID)
 	require.Equal(t, "1a2b1a2b1a2b", p.Steps[0].Object, "no name to be read whole")

@@ -183,12 +183,12 @@ func (l Lab) DataVolumes() []userdata.Volume {
 	return userdata.Volumes(l.State)
 }
 
-// WithKeptData handles a lab that is down, and has kept volumes from its time as a teaching lab. If its files now make
-// it a user's own project, WithKeptData returns a lab in which these volumes hold the user's data, and true.
-func (ws *Workspace) WithKeptData(ctx context.Context, l Lab) (Lab, bool) {
+// AsItsFilesSay handles a lab whose volumes were created while it was a teaching lab. If its files now make it a
+// user's own project, it returns a lab in which the named volumes hold the user's data, and true.
+func (ws *Workspace) AsItsFilesSay(ctx context.Context, l Lab) (Lab, bool) {
 	asUsers := l
 	asUsers.State = userdata.AsUsers(l.State)
-	if l.Exists() || len(asUsers.DataVolumes()) == len(l.DataVolumes()) {
+	if len(asUsers.DataVolumes()) == len(l.DataVolumes()) {
 		return l, false
 	}
 	if files, ok := ws.Definition(ctx, l); !ok || teaches(files) {

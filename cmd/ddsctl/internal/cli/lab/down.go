@@ -161,7 +161,7 @@ func wholeLab(ctx context.Context, ws *workspace.Workspace, labs []workspace.Lab
 func decide(
 	ctx context.Context, ws *workspace.Workspace, o downOptions, lab workspace.Lab,
 ) (_ workspace.Lab, options lifecycle.DownOptions, err error) {
-	lab, wasTeaching := ws.WithKeptData(ctx, lab)
+	lab, wasTeaching := ws.AsItsFilesSay(ctx, lab)
 	if err := confirmUnnamed(ctx, ws, o, lab); err != nil {
 		return lab, options, err
 	}
