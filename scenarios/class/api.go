@@ -89,7 +89,7 @@ type Contact struct {
 	// Known reports whether the server has the submission with the key. If it does not, it was restored from an older
 	// backup, and also lacks everything that was submitted later.
 	Known bool `json:"known"`
-	// Labs are the lecturer's labs that the class offers now.
+	// Labs are the lecturer's labs that are assigned now.
 	Labs []Offer `json:"labs,omitempty"`
 }
 

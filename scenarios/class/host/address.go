@@ -16,6 +16,17 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/class/server"
 )
 
+// listenAddress returns the address to listen on. Without TLS, tokens and grades leave this machine only on request.
+func (c Config) listenAddress() string {
+	switch {
+	case c.Listen != "":
+		return c.Listen
+	case c.Plain:
+		return "127.0.0.1:8443"
+	}
+	return ":8443"
+}
+
 // identity sets the server's addresses, its certificate, and the pin of its authority.
 func (c Config) identity(listener net.Listener, options *server.Options) error {
 	hosts := hosts(listener.Addr())

@@ -31,7 +31,7 @@ import (
 type Config struct {
 	Name   string // name of a new class, or a new name with NewTokens
 	Data   string // path of the data folder
-	Listen string // for example :8443
+	Listen string // "" means :8443, or 127.0.0.1:8443 with Plain
 	// Labs is a folder with the lecturer's own labs. If it is "", the class keeps those that it has.
 	Labs string
 	// Downloads is a folder with the programs and images that the join page offers, or "".
@@ -69,9 +69,9 @@ func Serve(ctx context.Context, c Config, started func(Links)) (err error) {
 	if err != nil {
 		return err
 	}
-	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", c.Listen)
+	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", c.listenAddress())
 	if err != nil {
-		return hint.Wrap(fmt.Errorf("listen on %s: %w", c.Listen, err), "choose another address with --listen")
+		return hint.Wrap(fmt.Errorf("listen on %s: %w", c.listenAddress(), err), "choose another address with --listen")
 	}
 	defer func() { _ = listener.Close() }() // unless the server has done it
 	options := server.Options{Student: c.Student, Address: c.Address, Errors: c.Errors}
@@ -122,6 +122,7 @@ func (c Config) run(ctx context.Context, kept *store.Store, handouts []handout.L
 	options.Offers = offered(history)
 	if !options.Local { // it loads their Compose files, and only students need the result
 		c.findTrust(ctx, kept, options.Offers)
+		c.sayWithheld(ctx, kept, options.Offers)
 	}
 	options.Judge = func(lab, exercise string, compressed []byte, digest string) class.Judgement {
 		version, find := all.of(course, lab, compressed, digest)

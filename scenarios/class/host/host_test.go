@@ -126,3 +126,10 @@ func TestTheAuditLogForgetsAStudent(t *testing.T) {
 		require.Equal(t, os.FileMode(0o600), info.Mode().Perm())
 	}
 }
+
+func TestAServerWithoutTLSListensOnLoopbackUnlessItIsToldOtherwise(t *testing.T) {
+	require.Equal(t, "127.0.0.1:8443", Config{Plain: true}.listenAddress())
+	require.Equal(t, "127.0.0.1:8443", Config{Plain: true, URL: "https://class.example.org"}.listenAddress())
+	require.Equal(t, ":9000", Config{Plain: true, Listen: ":9000"}.listenAddress())
+	require.Equal(t, ":8443", Config{}.listenAddress())
+}

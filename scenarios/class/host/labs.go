@@ -117,6 +117,17 @@ func (c Config) sayNew(h handout.Lab, version string) {
 	}
 }
 
+// sayWithheld names the labs that students do not get yet.
+func (c Config) sayWithheld(ctx context.Context, kept *store.Store, offers []class.Offer) {
+	assignments, err := kept.Assignments(ctx)
+	if err != nil {
+		return // the next read of the store reports the error
+	}
+	for _, lab := range handout.Withheld(offers, assignments) {
+		c.say("students do not get %s until you assign it: `ddsctl class assign %[1]s`", lab)
+	}
+}
+
 // findTrust sets the reasons for --trust in the offers that a server hands out.
 func (c Config) findTrust(ctx context.Context, kept *store.Store, offers []class.Offer) {
 	for i, o := range offers {

@@ -19,7 +19,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/class/secret"
 )
 
-func TestAStudentFetchesALabAndAnOlderProgramIsToldToUpdate(t *testing.T) {
+func TestAStudentFetchesOnlyAnAssignedLabAndAnOlderProgramIsToldToUpdate(t *testing.T) {
 	c := Config{Data: t.TempDir(), Labs: t.TempDir(), Listen: free(t), Plain: true, Errors: t.Output()}
 	_, err := labs.Init(t.Context(), "etcd-locks", filepath.Join(c.Labs, "week-1", "locks"))
 	require.NoError(t, err)
@@ -39,6 +39,24 @@ func TestAStudentFetchesALabAndAnOlderProgramIsToldToUpdate(t *testing.T) {
 	_, ada, contact, err := client.Member{Joined: joined, Server: link.Server}.Reach(t.Context(), "")
 	require.NoError(t, err)
 	defer ada.Close()
+	require.Empty(t, contact.Labs, "it is not assigned")
+	instructorLink, err := client.ParseLink(links.Instructor)
+	require.NoError(t, err)
+	instructor, err := client.New(instructorLink, instructorLink.Token)
+	require.NoError(t, err)
+	defer instructor.Close()
+	overview, err := instructor.Overview(t.Context())
+	require.NoError(t, err)
+	_, err = ada.Lab(t.Context(), joined.ID, overview.Labs[0])
+	require.ErrorContains(t, err, "does not offer", "knowing its version is not enough")
+	_, err = ada.LabArchive(t.Context(), overview.Labs[0])
+	require.Error(t, err, "the instructor's route")
+
+	_, err = instructor.Assign(t.Context(), class.Assignment{Name: "week-1", Exercises: []string{"etcd-locks"}})
+	require.NoError(t, err)
+	_, again, contact, err := client.Member{Joined: joined, Server: link.Server}.Reach(t.Context(), "")
+	require.NoError(t, err)
+	defer again.Close()
 	require.Len(t, contact.Labs, 1)
 	files, err := ada.Lab(t.Context(), joined.ID, contact.Labs[0])
 	require.NoError(t, err)
@@ -66,6 +84,10 @@ func TestAStudentFetchesALabAndAnOlderProgramIsToldToUpdate(t *testing.T) {
 	require.Contains(t, released("sharded-redis"), "200 OK")
 	require.Regexp(t, "^422.*update ddsctl", released("etcd-locks"))
 	require.Regexp(t, "^422.*update ddsctl", released("implement-etcd-locks"))
+
+	require.NoError(t, instructor.Unassign(t.Context(), "week-1"))
+	_, err = ada.Lab(t.Context(), joined.ID, contact.Labs[0])
+	require.ErrorContains(t, err, "does not offer")
 }
 
 func TestAMistakeInTheLecturersFolderIsNamed(t *testing.T) {

@@ -130,7 +130,7 @@ func editionOf(a class.Assignment, existing []class.Assignment) int {
 func (s *Server) assignable(a class.Assignment, others []class.Assignment) error {
 	for _, name := range a.Exercises {
 		hadIt := func(old class.Assignment) bool { return old.Name == a.Name && slices.Contains(old.Exercises, name) }
-		if !s.options.Course.Covers(name) && !slices.ContainsFunc(others, hadIt) { // its lab may have lost it since
+		if !s.has(name) && !slices.ContainsFunc(others, hadIt) { // its lab may have lost it since
 			return fmt.Errorf("the server's catalogue has no %s; for a lab of your own, add --labs FOLDER, "+
 				"or restart the server with it", name)
 		}
@@ -144,6 +144,13 @@ func (s *Server) assignable(a class.Assignment, others []class.Assignment) error
 		}
 	}
 	return nil
+}
+
+// has reports whether the class has a lab or an exercise. A lecturer's lab without exercises is not in the course, but
+// students get it only if it is assigned.
+func (s *Server) has(name string) bool {
+	isIt := func(o class.Offer) bool { return o.Lab == name }
+	return s.options.Course.Covers(name) || slices.ContainsFunc(s.options.Offers, isIt)
 }
 
 func (s *Server) unassign(w http.ResponseWriter, r *http.Request) {

@@ -1,11 +1,13 @@
 package server
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/class/board"
 )
@@ -13,19 +15,37 @@ import (
 // labTimeout limits how long it takes to send a lab: a whole room may fetch it at once.
 const labTimeout = 5 * time.Minute
 
-// lab responds with the archive of a lab that the class offers now.
-func (s *Server) lab(w http.ResponseWriter, r *http.Request) {
-	actor := s.owner(w, r, "lab", false)
-	if actor != "" {
-		s.sendLab(w, r, actor)
+// assignedLabs returns the lecturer's labs that students get now.
+func (s *Server) assignedLabs(ctx context.Context) ([]class.Offer, error) {
+	if len(s.options.Offers) == 0 {
+		return nil, nil
 	}
+	assignments, err := s.store.Assignments(ctx)
+	return handout.Assigned(s.options.Offers, assignments), err
 }
 
-// labForFile responds with the same archive, for the class file.
-func (s *Server) labForFile(w http.ResponseWriter, r *http.Request) { s.sendLab(w, r, instructor) }
+// lab responds with the archive of a lab that is assigned.
+func (s *Server) lab(w http.ResponseWriter, r *http.Request) {
+	actor := s.owner(w, r, "lab", false)
+	if actor == "" {
+		return
+	}
 
-func (s *Server) sendLab(w http.ResponseWriter, r *http.Request, actor string) {
-	i := slices.IndexFunc(s.options.Offers, func(o class.Offer) bool { return o.Version == r.PathValue("version") })
+	offers, err := s.assignedLabs(r.Context())
+	if err != nil {
+		s.broken(w, r, Entry{Action: "lab", Actor: actor, About: about(r)}, err)
+		return
+	}
+	s.sendLab(w, r, actor, offers)
+}
+
+// labForFile responds with the archive of any lab of the class, for the instructor's program.
+func (s *Server) labForFile(w http.ResponseWriter, r *http.Request) {
+	s.sendLab(w, r, instructor, s.options.Offers)
+}
+
+func (s *Server) sendLab(w http.ResponseWriter, r *http.Request, actor string, offers []class.Offer) {
+	i := slices.IndexFunc(offers, func(o class.Offer) bool { return o.Version == r.PathValue("version") })
 	if i < 0 {
 		s.fail(w, http.StatusNotFound, "the class does not offer this version of the lab")
 		return
@@ -34,7 +54,7 @@ func (s *Server) sendLab(w http.ResponseWriter, r *http.Request, actor string) {
 		s.busy(w)
 		return
 	}
-	offer := s.options.Offers[i]
+	offer := offers[i]
 	e := Entry{Action: "lab", Actor: actor, About: about(r), Address: address(r), Outcome: done}
 	e.Detail = offer.Lab + " " + offer.Version
 	archive, err := s.store.Archive(r.Context(), offer)

@@ -30,7 +30,7 @@ import (
 // Options configure a server. Zero values are the defaults.
 type Options struct {
 	Course board.Course
-	// Offers are the lecturer's labs that students can fetch. The store has their archives.
+	// Offers are the lecturer's labs. Students can fetch the assigned ones. The store has their archives.
 	Offers []class.Offer
 	// Downloads are the programs and images that the join page offers. Package host finds them.
 	Downloads download.Files

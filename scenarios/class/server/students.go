@@ -183,9 +183,13 @@ func (s *Server) contact(w http.ResponseWriter, r *http.Request) {
 	if last := r.FormValue("last"); err == nil && last != "" {
 		known, err = s.store.Submitted(r.Context(), id, last)
 	}
+	var labs []class.Offer
+	if err == nil {
+		labs, err = s.assignedLabs(r.Context())
+	}
 	if err != nil {
 		s.broken(w, r, Entry{Action: "contact", Actor: id, About: id}, err)
 		return
 	}
-	s.answer(w, class.Contact{Class: s.live.kept().Name, Name: who.Name, URLs: s.options.URLs, Known: known, Labs: s.options.Offers})
+	s.answer(w, class.Contact{Class: s.live.kept().Name, Name: who.Name, URLs: s.options.URLs, Known: known, Labs: labs})
 }

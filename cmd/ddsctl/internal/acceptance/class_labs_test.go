@@ -107,6 +107,30 @@ func TestALecturersLabChangesDuringTheTerm(t *testing.T) {
 	require.Contains(t, p.ok(t.TempDir(), "class", "join", p.links().Join, "--name", "Cy"), "fetched the lab quiz")
 }
 
+func TestAStudentLearnsNothingOfALabUntilItIsAssigned(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds the binary")
+	}
+	t.Parallel()
+	folder, lecturer, ada := t.TempDir(), t.TempDir(), t.TempDir()
+	writeQuiz(t, folder, "a", 4)
+	p := startClass(t, "--labs", folder)
+
+	said := p.ok(ada, "class", "join", p.links().Join, "--name", "Ada") + p.ok(ada, "class", "status", "-o", "json")
+	p.ok(lecturer, "class", "assign", "https-sidecar", "--data", p.data)
+	said += p.ok(ada, "class", "status", "-o", "json") + p.ok(ada, "class", "assignments", "-o", "json")
+	require.NotRegexp(t, `\bquiz\b`, said)
+	p.fails(ada, "exercise", "list", "quiz")
+	require.NoError(t, filepath.WalkDir(ada, func(name string, _ fs.DirEntry, err error) error {
+		text, _ := os.ReadFile(name)
+		require.NotRegexp(t, `\b(quiz|quorum)\b`, name+" "+string(text))
+		return err
+	}))
+
+	p.ok(lecturer, "class", "assign", "quiz", "--data", p.data)
+	require.Contains(t, p.ok(ada, "exercise", "list", "quiz"), "quorum")
+}
+
 func TestAChangedCopyReplacesTheCataloguesLabInItsClass(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the binary")
@@ -131,6 +155,7 @@ func TestAChangedCopyReplacesTheCataloguesLabInItsClass(t *testing.T) {
 		"    c: The shards are not copies", "    b: The shards are not copies").Replace(string(text))
 	require.NoError(t, os.WriteFile(answers, []byte(changed), 0o644))
 	p.start("--labs", folder)
+	p.ok(lecturer, "class", "assign", "sharded-redis", "--data", p.data)
 	answer(bob, "b")
 	require.Contains(t, p.ok(bob, "class", "submit"), "fetched the lab sharded-redis")
 	marks := p.settled().Marks
@@ -168,6 +193,7 @@ func TestJoiningSuggestsTrustOnlyForALabThatNeedsIt(t *testing.T) {
 	p := startClass(t, "--labs", folder)
 	p.kill()
 	p.start() // the class keeps its labs without the folder
+	p.ok(t.TempDir(), "class", "assign", "quiz", "quiet", "privileged", "--name", "week-1", "--data", p.data)
 	said := p.ok(t.TempDir(), "class", "join", p.links().Join, "--name", "Ada")
 	require.Contains(t, said, "`ddsctl learn quiz --trust`")
 	require.Contains(t, said, "`ddsctl learn privileged --trust`")

@@ -12,11 +12,12 @@ import (
 	"unicode"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 )
 
 // Class is the class file. Every student can read it, so it has no names, numbers, extensions, excuses or tokens, and
-// its labs are those that a server hands out, with sealed answers.
+// its labs are the assigned ones, with sealed answers.
 type Class struct {
 	Name string `json:"name"`
 	// Made is when the class was created, which tells it from other classes.
@@ -43,7 +44,7 @@ func NewClass(from class.Overview, now time.Time) Class {
 			Late: a.Late, WrongCost: a.WrongCost, Tries: a.Tries, Personal: a.Personal,
 		})
 	}
-	for _, o := range from.Labs {
+	for _, o := range handout.Assigned(from.Labs, from.Assignments) {
 		c.Labs = append(c.Labs, Lab{Offer: o})
 	}
 	students := Enrolled(from.Students)

@@ -49,9 +49,9 @@ A submission is late if the server receives it after the due date; for files, se
 "ddsctl class import". A due date without a UTC offset is in your own time zone,
 or in --zone.
 
---file writes the class file, with all assignments and your own labs. Students
-join with it, and need no server. Post it again after each change. It rereads
-the most recent --labs folder, or warns if it cannot.
+--file writes the class file, with all assignments and those of your own labs
+that are assigned. Students join with it, and need no server. Post it again after
+each change. It rereads the most recent --labs folder, or warns if it cannot.
 
 The command reports whose grades it changed. To preview that, add --dry-run,
 which accepts --labs even while a server is running.
@@ -195,7 +195,9 @@ func classAssign(ctx context.Context, con *console.Console, o classAssignOptions
 	if !o.dryRun {
 		err = posted.write(con, o.file)
 	}
-	warnOfUnassigned(con, posted.Class)
+	for _, lab := range posted.withheld {
+		con.Say("the class file does not have your lab %s, because it is not assigned", lab)
+	}
 	return err
 }
 

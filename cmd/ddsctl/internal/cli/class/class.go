@@ -61,7 +61,7 @@ type classServeOptions struct {
 }
 
 func newServeCommand(con *console.Console) *cobra.Command {
-	o := classServeOptions{Config: host.Config{Data: classData(), Listen: ":8443"}}
+	o := classServeOptions{Config: host.Config{Data: classData()}}
 	cmd := &cobra.Command{
 		Use:   "serve",
 		Short: "Serve a class, with a page that shows its progress",
@@ -89,15 +89,16 @@ stored in links.json in the data folder. "ddsctl class link" prints them again.`
 	flags := cmd.Flags()
 	flags.StringVar(&o.Name, "name", o.Name, "name of the class, used when it is created or gets new tokens (default \"Class\")")
 	flags.StringVar(&o.Data, "data", o.Data, "data folder")
-	flags.StringVar(&o.Labs, "labs", "", "folder with your own labs, which students fetch from the class (default: those of the last start)")
+	flags.StringVar(&o.Labs, "labs", "",
+		"folder with your own labs; students get the assigned ones (default: those of the last start)")
 	flags.BoolVar(&o.dryRun, "dry-run", false, "only show whose grades --labs would change, and start no server")
 	flags.StringVar(&o.Downloads, "downloads", "",
 		"folder with the binaries from \"make cross\" and the file from \"image export\", for the join page")
-	flags.StringVar(&o.Listen, "listen", o.Listen, "address to listen on")
+	flags.StringVar(&o.Listen, "listen", "", `address to listen on (default ":8443", or "127.0.0.1:8443" with --plain)`)
 	flags.StringVar(&o.URL, "url", "", "URL at which students reach this server (default: an address of this machine)")
 	flags.StringVar(&o.CertFile, "cert", "", "your own certificate with its chain (PEM file)")
 	flags.StringVar(&o.KeyFile, "key", "", "private key of --cert (PEM file)")
-	flags.BoolVar(&o.Plain, "plain", false, "serve without TLS, for loopback or behind a proxy that terminates TLS")
+	flags.BoolVar(&o.Plain, "plain", false, "serve without TLS, on loopback, for a proxy that terminates TLS")
 	flags.BoolVar(&o.NewTokens, "new-tokens", false, "create new tokens and revoke the old links; students stay in the class")
 	flags.Float64Var(&o.studentRate, "rate-student", 5, "rate limit per student, in submissions per second")
 	flags.Float64Var(&o.addressRate, "rate-address", 2000, "rate limit per IP address, in requests per second (a whole class may share one address)")

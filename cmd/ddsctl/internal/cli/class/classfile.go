@@ -28,7 +28,8 @@ import (
 // classFile is the file that the instructor posts.
 type classFile struct {
 	classfile.Class
-	enrolled int // the number of students
+	enrolled int      // the number of students
+	withheld []string // the labs that are left out, because they are not assigned
 }
 
 // classFileOf returns the contents of a class file with some name.
@@ -37,7 +38,11 @@ func classFileOf(ctx context.Context, con *console.Console, c *client.Client, fi
 	if err != nil {
 		return classFile{}, forOlderServer(err)
 	}
-	posted := classFile{classfile.NewClass(overview, time.Now()), len(classfile.Enrolled(overview.Students))}
+	posted := classFile{
+		Class:    classfile.NewClass(overview, time.Now()),
+		enrolled: len(classfile.Enrolled(overview.Students)),
+		withheld: handout.Withheld(overview.Labs, overview.Assignments),
+	}
 	if posted.enrolled == 0 {
 		return posted, hint.Wrap(errors.New("nobody could join with the class file, because the class has no students"),
 			"add them with `ddsctl class roster --import FILE`, and run `ddsctl class assign --file %s`",

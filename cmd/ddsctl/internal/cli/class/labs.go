@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/class/classfile"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
@@ -97,23 +96,6 @@ func labsForFile(ctx context.Context, c *client.Client, data string) (folder, wa
 			strings.Replace(remedy, "FOLDER", quote.Path(folder), 1)), nil
 	}
 	return folder, "", nil
-}
-
-// warnOfUnassigned warns of the labs that students get although no assignment has them.
-func warnOfUnassigned(con *console.Console, posted classfile.Class) {
-	assigned := map[string]bool{}
-	for _, a := range posted.Assignments {
-		for _, name := range a.Exercises {
-			lab, _, _ := strings.Cut(name, "/")
-			assigned[lab] = true
-		}
-	}
-	for _, o := range posted.Labs {
-		if !assigned[o.Lab] && !assigned[handout.StagesPrefix+o.Lab] && !assigned[handout.IncidentsPrefix+o.Lab] {
-			con.Warn(o.Lab + " is not assigned, but students get it with the class file; to hold it back, " +
-				"move it out of the folder of your labs, and write the file again")
-		}
-	}
 }
 
 // changeLabsBeforeServing gives a class the labs that its server is started with, and says what that does to the

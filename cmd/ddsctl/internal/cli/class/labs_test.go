@@ -24,6 +24,7 @@ import (
 type author struct {
 	*lecturer
 	labs, file string
+	version    string // of the lab that students have last got
 }
 
 const choices = "predict: {choices: [{key: a, text: new}, {key: b, text: old}, {key: c, text: error}]}}\n"
@@ -66,7 +67,10 @@ func (a *author) answers(keys ...string) class.Submission {
 	const id = "after-save"
 	posted, err := readClassFile(a.file)
 	require.NoError(a.t, err)
-	version, now, wrong := posted.Labs[0].Version, time.Now().UTC(), len(keys)
+	if len(posted.Labs) > 0 { // otherwise it is no longer assigned, and the work is from before
+		a.version = posted.Labs[0].Version
+	}
+	version, now, wrong := a.version, time.Now().UTC(), len(keys)
 	state := class.Exercise{Attempts: len(keys), Worth: 1, Wrong: &wrong}
 	s := claim(nil)
 	s.Lab, s.Answers = "lag", map[string][]class.Answer{}
@@ -238,14 +242,6 @@ func TestAClassFileHasTheLabsAsTheyAreOrSaysSo(t *testing.T) {
 	require.NotContains(t, post(), "warning")
 	require.Contains(t, a.postedGuide(), "CORRECTED")
 
-	a.addLab("exam")
-	require.Contains(t, post(), "warning: exam is not assigned, but students get it")
-	require.NoError(t, os.RemoveAll(filepath.Join(a.labs, "exam")))
-	require.NotContains(t, post(), "warning")
-	posted, err := readClassFile(a.file)
-	require.NoError(t, err)
-	require.Len(t, posted.Labs, 1)
-
 	a.edit("lab.yaml", "title:", "titel:")
 	require.Regexp(t, `(?s)warning: the class file has your labs as the class last got them, because .*titel`, post())
 	a.edit("lab.yaml", "titel:", "title:")
@@ -255,6 +251,45 @@ func TestAClassFileHasTheLabsAsTheyAreOrSaysSo(t *testing.T) {
 	require.Contains(t, post(), "warning: the class file lacks your changes to lag: restart the server with --labs")
 	require.NoError(t, os.Remove(labsNote(a.data))) // as in a class of a released version
 	require.Contains(t, post(), "warning: the class file has your labs as the class last got them; if they have")
+}
+
+func TestAClassFileHasOnlyTheLabsThatAreAssigned(t *testing.T) {
+	a := newAuthor(t)
+	a.addLab("final-exam")
+	posted := func() (labs []string) {
+		file, err := readClassFile(a.file)
+		require.NoError(t, err)
+		for _, lab := range file.Labs {
+			labs = append(labs, lab.Lab)
+		}
+		return labs
+	}
+
+	said := a.ok("assign", "https-sidecar", "--labs", a.labs, "--file", a.file)
+	require.Contains(t, said, "does not have your lab final-exam, because it is not assigned")
+	require.Equal(t, []string{"lag"}, posted())
+
+	a.serve()
+	a.ok("assign", "--file", a.file)
+	require.Equal(t, []string{"lag"}, posted(), "with a server")
+
+	require.NotContains(t, a.ok("assign", "final-exam/later", "--file", a.file), "not assigned")
+	require.ElementsMatch(t, []string{"lag", "final-exam"}, posted())
+}
+
+func TestALabWithoutExercisesCanBeAssignedAndChangesNoGrade(t *testing.T) {
+	a := newAuthor(t)
+	before := a.filled()
+	a.addLab("demo")
+	require.NoError(t, os.Remove(filepath.Join(a.labs, "demo", "answers.yaml")))
+	lab := []byte("version: 1\ntitle: Demo\n")
+	require.NoError(t, os.WriteFile(filepath.Join(a.labs, "demo", "lab.yaml"), lab, 0o600))
+
+	require.NotContains(t, a.ok("assign", "demo", "--labs", a.labs, "--file", a.file), "attention")
+	posted, err := readClassFile(a.file)
+	require.NoError(t, err)
+	require.Len(t, posted.Labs, 2)
+	require.Equal(t, before, a.filled())
 }
 
 func TestAClassFileSaysWhichLabsNeedTrust(t *testing.T) {
