@@ -13,6 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
@@ -129,7 +130,9 @@ func TestAWrongAnswerKeyIsRepaired(t *testing.T) {
 	const preview = `Ada +lect-quiz/bits +0 of 1 +1 of 1 +\+1\nBob +lect-quiz/bits +1 of 1 +0 of 1 +-1\n`
 	require.Regexp(t, preview, c.teach("regrade", "lect-quiz", "--dry-run"))
 	require.Equal(t, []float64{0, 1}, points())
-	require.Contains(t, c.refused("regrade", "lect-quiz/bits"), "add --yes to change the grades")
+	_, said, code := c.call(c.folder, "class", "regrade", "lect-quiz/bits", "--data", c.data)
+	require.Equal(t, exit.Usage, code)
+	require.Contains(t, said, "add --yes to change the grades")
 	require.Regexp(t, preview, c.teach("regrade", "lect-quiz/bits", "--yes"))
 	require.Contains(t, c.teach("regrade", "lect-quiz/bits", "--yes"), "no grade changes")
 	require.Equal(t, []float64{1, 0}, points())
