@@ -12,6 +12,8 @@ import (
 	"strings"
 
 	"github.com/invopop/jsonschema"
+
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
 )
 
 // Protocol is the protocol of a target.
@@ -176,9 +178,9 @@ func (t Target) Redacted() string {
 	head, host, tail := aroundHost(t.URL)
 	if scheme, user, _ := strings.Cut(head, "://"); strings.Contains(user, ":") {
 		user, password, _ := strings.Cut(strings.TrimSuffix(user, "@"), ":")
-		head = scheme + "://" + user + ":" + hider(masked).value("password", password) + "@"
+		head = scheme + "://" + user + ":" + redact.RewriteValue("password", password, masked) + "@"
 	}
-	return head + host + hider(masked).text(tail)
+	return head + host + redact.Rewrite(tail, masked)
 }
 
 // Targets contains the URLs of one or several targets. In YAML and JSON, one target is a string, and several are a

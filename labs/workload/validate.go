@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
 )
 
 // Problem is one problem of a Spec.
@@ -176,7 +178,7 @@ func (c *check) targets(targets Targets) Protocol {
 		target, err := ParseTarget(text)
 		switch {
 		case err != nil:
-			c.add(field, hider(masked).text(err.Error()))
+			c.add(field, redact.Rewrite(err.Error(), masked))
 		case protocol == "":
 			protocol = target.Protocol
 		case target.Protocol != protocol:

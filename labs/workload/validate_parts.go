@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"golang.org/x/net/http/httpguts"
+
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
 )
 
 func (a Arrival) empty() bool {
@@ -275,7 +277,7 @@ func (c *check) request(at string, op Operation, known scope) {
 	}
 	if op.Path != "" && !known.validPath(op.Path) {
 		c.add(at+".path", fmt.Sprintf("%q must start with / and have spaces and non-ASCII characters escaped; "+
-			"a step can also start with an address that an earlier one captures", hider(masked).text(op.Path)))
+			"a step can also start with an address that an earlier one captures", redact.Rewrite(op.Path, masked)))
 	}
 	for i, status := range op.ExpectStatus {
 		c.between(fmt.Sprintf("%s.expect_status[%d]", at, i), float64(status), 200, 599)

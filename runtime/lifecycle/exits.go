@@ -69,7 +69,7 @@ func (w *exitWatch) add(ctx context.Context, step plan.Step) {
 				return // the steps report an engine that fails
 			}
 			exit := &ready.ExitError{Service: step.Service, Container: step.Object, Code: code,
-				Log: exitlog.Read(ctx, w.run.l.engine, id, w.run.startedAt(id), ready.LogLines)}
+				Log: exitlog.Read(ctx, w.run.l.engine, id, w.run.startedAt(id), ready.LogLines, w.run.secrets)}
 			if !step.Restarts || w.staysDown(watching, id) {
 				w.exited(step, id, exit)
 				return

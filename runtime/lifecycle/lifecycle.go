@@ -172,6 +172,7 @@ func (l *Lifecycle) Up(ctx context.Context, spec Spec, options UpOptions, progre
 			return result, nil
 		}
 		run := newRun(l, p, report)
+		run.secrets = spec.Secrets()
 		run.noWait, run.fillVolume = options.NoWait, options.FillVolume
 		run.labels = userdata.Labels(spec.Project)
 		if !spec.Pods { // a cluster has its own accounts

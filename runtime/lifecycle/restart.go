@@ -61,6 +61,9 @@ func (l *Lifecycle) Restart(ctx context.Context, project string, options Restart
 	}
 	run := newRun(l, p, report)
 	run.noWait = options.NoWait
+	if options.Spec != nil {
+		run.secrets = options.Spec.Secrets()
+	}
 	err = run.all(ctx)
 	result.Warnings, result.Duration = run.warnings, l.options.Clock.Now().Sub(begin)
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
 	"github.com/ddsctl/ddsctl/internal/owner"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/plan"
@@ -32,6 +33,7 @@ type run struct {
 	exits      *exitWatch
 	owner      owner.User        // of the objects that it creates
 	labels     map[string]string // for the same objects
+	secrets    *redact.Filter    // for what errors quote; may be nil
 
 	workers chan struct{}
 	over    []chan struct{} // by step

@@ -86,6 +86,7 @@ func (r *run) wait(ctx context.Context, step plan.Step) error {
 		return err
 	}
 	target := ready.Target{ID: id, Name: step.Object, Service: step.Service, Restarts: step.Restarts, Ends: step.Ends, Since: r.startedAt(id)}
+	target.Secrets = r.secrets
 	if step.OneShot {
 		return r.l.waiter.WaitDone(ctx, target)
 	}

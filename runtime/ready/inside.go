@@ -30,7 +30,7 @@ func (w *Waiter) command(ctx context.Context, target Target, probe Probe) error 
 	case code == 0:
 		return nil
 	}
-	if text := shorten(out.String(), 200); text != "" {
+	if text := shorten(target.Secrets.Text(out.String()), 200); text != "" {
 		return fmt.Errorf("exit code %d: %s", code, text)
 	}
 	return fmt.Errorf("exit code %d", code)

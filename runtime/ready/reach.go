@@ -198,7 +198,8 @@ func (r *reach) http(ctx context.Context, conn io.ReadWriter, address netip.Addr
 
 func (r *reach) judge(status int, body []byte) error {
 	if !r.probe.wantsStatus(status) {
-		return fmt.Errorf("status %d: %s", status, shorten(string(body[:min(len(body), 400)]), 80))
+		start := r.target.Secrets.Text(string(body[:min(len(body), 400)]))
+		return fmt.Errorf("status %d: %s", status, shorten(start, 80))
 	}
 	if r.probe.Pattern == "" {
 		return nil
@@ -244,7 +245,7 @@ func (r *reach) inside(ctx context.Context) error {
 	}
 	status, body, ok := parseAnswer(answer)
 	if !ok {
-		return fmt.Errorf("no valid HTTP response: %s", shorten(answer, 120))
+		return fmt.Errorf("no valid HTTP response: %s", shorten(r.target.Secrets.Text(answer), 120))
 	}
 	return r.judge(status, []byte(body))
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/internal/exitlog"
 )
@@ -82,6 +83,8 @@ type Target struct {
 	Restarts bool
 	// Ends reports whether an exit with code 0 is the container's expected end.
 	Ends bool
+	// Secrets filters what errors quote of its log, its responses and its probes. It may be nil.
+	Secrets *redact.Filter
 }
 
 // Settle is how long a container without probes must run before it counts as ready. Most broken containers exit
@@ -163,7 +166,7 @@ func (w *Waiter) Wait(ctx context.Context, target Target, probes []Probe) error 
 	}
 	for _, probe := range probes {
 		if err := w.repeat(ctx, target, probe, exits); err != nil {
-			return err
+			return target.Secrets.Error(err)
 		}
 	}
 	return nil
@@ -234,7 +237,7 @@ func (w *Waiter) exited(ctx context.Context, target Target, waiting string, e ex
 	if e.err != nil {
 		return fmt.Errorf("service %q: watching container %s: %w", target.Service, target.Name, e.err)
 	}
-	lines := exitlog.Read(ctx, w.engine, target.ID, target.Since, LogLines)
+	lines := exitlog.Read(ctx, w.engine, target.ID, target.Since, LogLines, target.Secrets)
 	err := &ExitError{Service: target.Service, Container: target.Name, Code: e.code, Waiting: waiting, Log: lines}
 	return exitlog.WithHint(err, target.Service)
 }

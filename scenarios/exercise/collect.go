@@ -270,6 +270,9 @@ func (c *collector) command(ctx context.Context, command format.Command, sample 
 	if out.Err == nil && (whole.Verdict != kept.Verdict || whole.Measured != kept.Measured) {
 		sample.Output = out.Text
 	}
+	if out.Err == nil && whole.Verdict != check.Judge(command, sample.output()).Verdict { // the task asks for a secret
+		sample.Output = check.Trimmed(out.Raw)
+	}
 }
 
 // steps carries out the steps before a sample, and returns a function that undoes them.

@@ -67,7 +67,7 @@ func TestTheNodesThatReceiveRequestsAndStopCallingAreBlamed(t *testing.T) {
 	require.Equal(t, "db is a single point of failure: without it, 100 % of the requests of orders fail (status 500): api-1 and api-2 answer with status 500. "+
 		"Afterwards, the lab does not recover within 20 s: api-1 and api-2 do not connect to db again", f.Text)
 	require.Equal(t, apis, f.Nodes)
-	require.Equal(t, []LogLine{{"api-1", "InterfaceError: postgresql://shop:***@db is closed"}}, f.Logs)
+	require.Equal(t, []LogLine{{"api-1", "InterfaceError: postgresql://shop:xxxxx@db is closed"}}, f.Logs)
 	require.Equal(t, "ddsctl lab restart shop api-1 api-2 nginx", r.Repair)
 
 	r = (&application{noReconnect: true}).explore(t, Options{Hide: strings.NewReplacer("shop", "${USER}").Replace}, "kill db")

@@ -21,6 +21,8 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
+	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/attached"
 	"github.com/ddsctl/ddsctl/labs/origin"
@@ -80,6 +82,8 @@ type Lab struct {
 	links   fault.Links     // set if the engine breaks links itself; if it is nil, the lab's wire does
 	life    context.Context // of the connections, which outlive the calls that open them
 	end     context.CancelFunc
+
+	secrets knownSecrets
 
 	mu      sync.Mutex
 	helpers map[string]*control.Client // by kind
@@ -280,7 +284,7 @@ func (l *Lab) SetInterval(d time.Duration) {
 
 // Inject injects a fault. When it returns, the fault is active. If it returns an error, no part of the fault is.
 func (l *Lab) Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, error) {
-	return l.faults.Inject(ctx, spec)
+	return l.faults.Inject(ctx, unmasked(spec))
 }
 
 // Faults returns the active faults, oldest first, and whether they have an effect.
@@ -334,7 +338,7 @@ func (l *Lab) Node(ctx context.Context, name string) (engine.Container, error) {
 		"there are %s", strings.Join(slices.Sorted(maps.Values(names)), ", "))
 }
 
-// Exec runs a command in a node and returns its exit code.
+// Exec runs a command in a node and returns its exit code. Its output is not filtered.
 func (l *Lab) Exec(ctx context.Context, node string, spec engine.ExecSpec) (int, error) {
 	c, err := l.Node(ctx, node)
 	if err != nil {
@@ -344,16 +348,30 @@ func (l *Lab) Exec(ctx context.Context, node string, spec engine.ExecSpec) (int,
 }
 
 // Run is like Exec for commands that only write. If user is "", the command runs as the container's user. Both output
-// streams go to output.
+// streams go to output, without secrets, unless output is a check.SelfFiltering.
 func (l *Lab) Run(ctx context.Context, node string, command []string, user string, output io.Writer) (int, error) {
-	return l.Exec(ctx, node, engine.ExecSpec{Command: command, User: user, Stdout: output, Stderr: output})
+	secrets := l.Secrets(ctx)
+	if judged, ok := output.(check.SelfFiltering); ok {
+		judged.Use(secrets)
+	} else if output != nil {
+		lines := redact.NewWriter(output, secrets.Values)
+		defer lines.Close()
+		output = lines
+	}
+
+	code, err := l.Exec(ctx, node, engine.ExecSpec{Command: command, User: user, Stdout: output, Stderr: output})
+	return code, secrets.Error(err)
 }
 
-// Logs copies a node's log to a writer.
+// Logs copies a node's log to two writers, without secrets.
 func (l *Lab) Logs(ctx context.Context, node string, spec engine.LogSpec, stdout, stderr io.Writer) error {
 	c, err := l.Node(ctx, node)
 	if err != nil {
 		return err
 	}
-	return l.engine.Logs(ctx, c.ID, spec, stdout, stderr)
+
+	secrets := l.Secrets(ctx)
+	outLines, errLines := redact.NewWriter(stdout, secrets.Values), redact.NewWriter(stderr, secrets.Values)
+	err = l.engine.Logs(ctx, c.ID, spec, outLines, errLines)
+	return errors.Join(err, outLines.Close(), errLines.Close())
 }

@@ -30,7 +30,7 @@ func (l *Lab) watch(ctx context.Context, options collect.Options) iter.Seq2[tele
 					s.Nodes[i].Health = telemetry.HealthOffline
 				}
 			}
-			if !yield(s, err) {
+			if !yield(l.filtered(ctx, s), err) {
 				return
 			}
 		}

@@ -19,7 +19,7 @@ func (l *Lab) Traffic(ctx context.Context) (*client.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	return client.Dial(connection), nil
+	return client.Dial(connection).Hiding(l.filter()), nil
 }
 
 // StartTraffic starts workloads. Without arguments, it starts all workloads of the lab that are not running.

@@ -84,7 +84,7 @@ func (w *worker) keepFailed(err error) error {
 	}) {
 		w.enoughOf = append(w.enoughOf, kind)
 	}
-	if kind == protocol.KindBody && d.plan.named != nil { // it quotes the response
+	if kind == protocol.KindBody && d.plan.named != nil { // it quotes the expected text
 		return &protocol.Failure{Kind: kind, Text: d.hideNamed(failure.Text, &w.request)}
 	}
 	return err

@@ -11,6 +11,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/script"
@@ -60,7 +61,7 @@ func workloadsText(specs []workload.Spec) string {
 // CommandStep returns the step that checks an invariant with a command. A scenario needs it before the fault, too.
 func CommandStep(i format.Invariant, within time.Duration) string {
 	name := strings.Join(strings.Fields(i.Name), " ")
-	if line := strings.Join(i.Command.Run, " "); workload.Hide(line) != line {
+	if line := strings.Join(i.Command.Run, " "); redact.Text(line) != line {
 		return fmt.Sprintf("      # not checked, because its command contains a secret: %s\n", name)
 	}
 	c := i.Command

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -32,19 +33,31 @@ type Nodes interface {
 // Output is what a command has done.
 type Output struct {
 	Exit int
-	Text string // without space around it
-	Raw  string // as it was printed
+	Text string // without space around it, and without secrets
+	Raw  string // as it was printed: do not show it
 	Cut  bool   // it has printed more than MaxOutput
 	// Err is why the command did not run or end. A node that is missing, down or too slow is a failure of the lab.
 	// Anything else is Unmeasured.
 	Err error
+
+	secrets *redact.Filter // is set if Text hides any
+}
+
+// SelfFiltering is a writer that needs a command's output as it is printed, and applies the lab's filter itself. That
+// keeps a verdict from depending on what is hidden.
+type SelfFiltering interface {
+	Use(secrets *redact.Filter)
 }
 
 // head keeps the first MaxOutput bytes.
 type head struct {
-	text strings.Builder
-	cut  bool
+	secrets *redact.Filter
+	text    strings.Builder
+	cut     bool
 }
+
+// Use sets the filter.
+func (h *head) Use(secrets *redact.Filter) { h.secrets = secrets }
 
 func (h *head) Write(b []byte) (int, error) {
 	room := MaxOutput - h.text.Len()
@@ -62,7 +75,7 @@ func Run(ctx context.Context, nodes Nodes, c format.Command) Output {
 	defer cancel()
 	var printed head
 	exit, err := nodes.Run(limited, c.Node, c.Run, c.User, &printed)
-	text := strings.TrimSpace(strings.ToValidUTF8(printed.text.String(), "?"))
+	text := printed.secrets.Values(Trimmed(printed.text.String()))
 	late := limited.Err() != nil && ctx.Err() == nil
 	down := errors.Is(err, engine.ErrNotFound) || errors.Is(err, engine.ErrConflict)
 	switch {
@@ -73,8 +86,16 @@ func Run(ctx context.Context, nodes Nodes, c format.Command) Output {
 	case err == nil && IsTester(&c) && crashed(exit, text):
 		err = Unmeasured(errors.New(cmp.Or(lastLine(text), "the tester ended without a result")))
 	}
-	return Output{Exit: exit, Text: text, Raw: printed.text.String(), Cut: printed.cut, Err: err}
+
+	out := Output{Exit: exit, Text: text, Raw: printed.text.String(), Cut: printed.cut, Err: err}
+	if text != Trimmed(out.Raw) {
+		out.secrets = printed.secrets
+	}
+	return out
 }
+
+// Trimmed returns the Raw output in the form that is judged.
+func Trimmed(raw string) string { return strings.TrimSpace(strings.ToValidUTF8(raw, "?")) }
 
 // timeoutWords are those of Run, of Go, of curl and of Python.
 var timeoutWords = regexp.MustCompile(`(?i)deadline exceeded|timed out|i/o timeout`)
@@ -96,6 +117,22 @@ func crashed(exit int, output string) bool {
 // Judge compares the output of a command with the expected one. If the command expects a number and prints one, it is
 // the Value of the result.
 func Judge(c format.Command, out Output) Result {
+	shown := judgeText(c, out)
+	if out.secrets == nil {
+		return shown
+	}
+
+	out.Text = Trimmed(out.Raw)
+	r := judgeText(c, out)
+	if r.Verdict == shown.Verdict && r.Value == nil {
+		r.Measured, r.Why = shown.Measured, shown.Why // filtered before they were shortened
+	}
+	hide := out.secrets.Values
+	r.Expected, r.Measured, r.Why = hide(r.Expected), hide(r.Measured), hide(r.Why)
+	return r
+}
+
+func judgeText(c format.Command, out Output) Result {
 	if out.Err != nil {
 		return Result{Verdict: VerdictOf(out.Err), Why: out.Err.Error()}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/judge/reply"
 	"github.com/ddsctl/ddsctl/internal/judge/sample"
 )
@@ -79,8 +80,29 @@ func changed(healthy, replies []reply.Reply) (found []reply.Reply) {
 
 func (c content) differs() bool { return len(c.unusual) >= minUnusual }
 
-// example returns a healthy and an unusual response, around their first difference.
+// example describes a healthy and an unusual response.
 func (c content) example() []string {
+	usual, got := describe(c.usual), describe(c.unusual[0])
+	if got == usual {
+		got += ", with other content"
+	}
+	return []string{"healthy: " + usual, "instead: " + got}
+}
+
+// describe returns the status, the size and the kind of a response.
+func describe(r reply.Reply) string {
+	text := fmt.Sprintf("status %d, %s", r.Status, figure.Bytes(float64(r.Size)))
+	if r.Type != "" {
+		text += " of " + r.Type
+	}
+	if r.Location != "" {
+		text += ", a redirect"
+	}
+	return text
+}
+
+// excerpts quotes the responses of example, around their first difference.
+func (c content) excerpts() []string {
 	got := c.unusual[0]
 	usualText, gotText := []rune(oneLine(c.usual)), []rune(oneLine(got))
 

@@ -9,8 +9,10 @@ import (
 // Note is something that a reviewer should know, and the figures do not show.
 type Note struct {
 	Text string `json:"text"`
-	// Example has lines to show as they are.
+	// Example has lines to show as they are. They describe responses, and quote none.
 	Example []string `json:"example,omitempty"`
+	// Excerpts quote those responses. They may contain personal data, so they are in no report.
+	Excerpts []string `json:"-" yaml:"-"`
 
 	doubt string // the note in a few words, if it rules out a pass
 }
@@ -53,7 +55,7 @@ const readBackAdvice = "give the workload in lab.yaml a step that reads each wri
 
 // noteOn describes unusual responses. They are no doubt if the user has said what is right.
 func (p Plan) noteOn(at page, c content) Note {
-	n := Note{Example: c.example()}
+	n := Note{Example: c.example(), Excerpts: c.excerpts()}
 	n.Text = fmt.Sprintf("%d of %d sampled responses (%s) differ from the healthy ones", len(c.unusual), c.sampled,
 		at.workload)
 	if c.isExact {

@@ -92,13 +92,15 @@ func TestOtherContentIsNoPlainPass(t *testing.T) {
 	}
 }
 
-func TestTheExampleShowsWhereAResponseDiffers(t *testing.T) {
+func TestANoteDescribesResponsesAndItsExcerptsShowWhereTheyDiffer(t *testing.T) {
 	p, top := plan(usersWith()), "<html><head><title>The shop of kettles and teapots</title></head><body>\n"
 	own := responding(well, p, always(top+"Kettle"), always(top+"Unknown"))
 
+	note := p.Judge(sideOf("main", figures{200, 2, 0}), own).Notes[0]
 	require.Equal(t,
 		[]string{"healthy: ...ts</title></head><body> Kettle", "instead: ...ts</title></head><body> Unknown"},
-		p.Judge(sideOf("main", figures{200, 2, 0}), own).Notes[0].Example)
+		note.Excerpts)
+	require.Equal(t, []string{"healthy: status 200, 78 B", "instead: status 200, 79 B"}, note.Example)
 }
 
 // moment is half a second of a shop, in which users send ten requests through a proxy.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/crashlog"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -29,17 +30,22 @@ func Crashed(code int) bool { return code != 0 && code != exitKilled && code != 
 // searched is how many of the last lines are searched for the error. The stacks of a Go program can be long.
 const searched = 2000
 
-// Read returns at most limit lines that show the error. If since is not zero, it prefers the lines after that time,
-// because a restarted container still has the lines of its previous runs.
-func Read(ctx context.Context, e Engine, id string, since time.Time, limit int) []string {
+// Read returns at most limit lines that show the error, without secrets. If since is not zero, it prefers the lines
+// after that time, because a restarted container still has the lines of its previous runs.
+func Read(ctx context.Context, e Engine, id string, since time.Time, limit int, secrets *redact.Filter) []string {
 	var log strings.Builder
 	if err := e.Logs(ctx, id, engine.LogSpec{Tail: searched, Since: since}, &log, &log); err != nil {
 		return []string{"(no log: " + err.Error() + ")"}
 	}
 	if log.Len() == 0 && !since.IsZero() { // the engine's clock may be behind
-		return Read(ctx, e, id, time.Time{}, limit)
+		return Read(ctx, e, id, time.Time{}, limit, secrets)
 	}
-	return crashlog.Excerpt(log.String(), limit)
+
+	lines := crashlog.Excerpt(log.String(), limit)
+	for i, line := range lines {
+		lines[i] = secrets.Text(line)
+	}
+	return lines
 }
 
 // ActionNoTasks is the action of an event that ddsctl adds to those of the engine: a container has exited because it

@@ -115,7 +115,8 @@ func (c *collector) explainExit(ctx context.Context, exit engine.Event) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, logWithin)
 	defer cancel()
-	if crashlog.LacksTasks(strings.Join(exitlog.Read(ctx, logs, exit.ID, exit.Time.Add(-lastWords), lastLines), "\n")) {
+	lines := exitlog.Read(ctx, logs, exit.ID, exit.Time.Add(-lastWords), lastLines, nil)
+	if crashlog.LacksTasks(strings.Join(lines, "\n")) {
 		exit.Action = exitlog.ActionNoTasks
 		c.take(exit)
 	}

@@ -20,6 +20,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
@@ -109,13 +110,14 @@ type Caller interface {
 
 // Client controls a lab's traffic client. It is safe for concurrent use.
 type Client struct {
-	to   Caller
-	rows *rowFiles
+	to      Caller
+	rows    *rowFiles
+	secrets *redact.Filter
 }
 
 // Dial returns a Client that uses a connection, usually a *control.Client. The caller still has to close the
 // connection.
-func Dial(to Caller) *Client { return &Client{to: to, rows: &rowFiles{}} }
+func Dial(to Caller) *Client { return &Client{to: to, rows: &rowFiles{}, secrets: &redact.Filter{}} }
 
 // Start starts new workloads. A new workload replaces a running one with the same name.
 func (c *Client) Start(ctx context.Context, specs ...workload.Spec) ([]Status, error) {
@@ -131,6 +133,10 @@ func (c *Client) Start(ctx context.Context, specs ...workload.Spec) ([]Status, e
 
 // pack returns the argument for workloads. It sends large CSV files ahead.
 func (c *Client) pack(ctx context.Context, specs []workload.Spec) (StartAsk, error) {
+	for _, spec := range specs {
+		spec.AddSecrets(c.secrets)
+	}
+
 	ask := StartAsk{Workloads: specs, Rows: map[int]string{}}
 	hasInputs := func(s workload.Spec) bool { return s.Inputs.CSV != "" || len(s.Inputs.Variables) > 0 }
 	if !slices.ContainsFunc(specs, hasInputs) {
@@ -157,23 +163,18 @@ func (c *Client) StartOwn(ctx context.Context, names ...string) ([]Status, error
 }
 
 func (c *Client) start(ctx context.Context, ask StartAsk) ([]Status, error) {
-	var started []Status
-	err := c.to.Call(ctx, MethodStart, ask, &started)
-	return started, err
+	return c.statuses(ctx, MethodStart, ask)
 }
 
 // Stop stops the named workloads, or all without names, and returns their final status.
 func (c *Client) Stop(ctx context.Context, names ...string) ([]Status, error) {
-	var stopped []Status
-	err := c.to.Call(ctx, MethodStop, StopAsk{Names: names}, &stopped)
-	return stopped, err
+	return c.statuses(ctx, MethodStop, StopAsk{Names: names})
 }
 
 // Set changes a running workload, or all of them if name is empty.
 func (c *Client) Set(ctx context.Context, name string, change workload.Change) ([]Status, error) {
-	var changed []Status
-	err := c.to.Call(ctx, MethodSet, SetAsk{Name: name, Change: change, Variables: change.Variables}, &changed)
-	return changed, err
+	change.WithMix(workload.Spec{}).AddSecrets(c.secrets)
+	return c.statuses(ctx, MethodSet, SetAsk{Name: name, Change: change, Variables: change.Variables})
 }
 
 // Show returns every workload with its report, sorted by name. If series is set, the reports include one point per
@@ -203,15 +204,14 @@ func (c *Client) show(ctx context.Context, ask ShowAsk) ([]Status, error) {
 		}
 		all[i] = p.Status
 		all[i].Workload.Inputs = p.Inputs
+		all[i].Workload.AddSecrets(c.secrets)
 	}
-	return all, nil
+	return c.filtered(all), nil
 }
 
 // Measure waits for about the given time. It returns the named workloads, or all running ones, with reports of that time only.
 func (c *Client) Measure(ctx context.Context, length time.Duration, names ...string) ([]Status, error) {
-	var measured []Status
-	err := c.to.Call(ctx, MethodMeasure, MeasureAsk{Names: names, Length: length}, &measured)
-	return measured, err
+	return c.statuses(ctx, MethodMeasure, MeasureAsk{Names: names, Length: length})
 }
 
 // Restore restores the lab's own traffic to what it was when the lab started.

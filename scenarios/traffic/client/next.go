@@ -46,11 +46,13 @@ func (c *Client) SendNext(ctx context.Context, name string, operation int) (fail
 		case err != nil || probe.Reply == nil:
 			return "", cmp.Or(err, errors.New("the traffic client has not described the response"))
 		default:
-			return probe.Reply.Failure, nil
+			got, hide := probe.Reply, c.secrets.Values
+			got.Failure, got.Location, got.Text = hide(got.Failure), hide(got.Location), hide(got.Text)
+			return got.Failure, nil
 		}
 	}
 	err = c.to.Call(ctx, methodSendNext, ask, &failure)
-	return failure, err
+	return c.secrets.Values(failure), err
 }
 
 func (r *Role) probeNext(ctx context.Context, ask probeAsk) (*reply.Reply, error) {

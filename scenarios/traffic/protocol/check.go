@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/labs/workload"
 )
 
@@ -50,14 +51,12 @@ func (e *expected) status(code int) bool {
 type search struct {
 	want  *expected // nil if the body is not searched
 	found int       // how much of the text the last bytes match
-	start []byte    // the beginning of the body, for the error message
+	size  int       // of the body so far
 	own   expected  // has the text of the current request, if that varies
 }
 
-const maxBodyStart = 80
-
 func (s *search) begin(e *expected, r *Request) {
-	s.want, s.found, s.start = nil, 0, s.start[:0]
+	s.want, s.found, s.size = nil, 0, 0
 	if e.varying != nil {
 		s.own.setText(e.varying.append(s.own.text[:0], r))
 		e = &s.own
@@ -69,7 +68,7 @@ func (s *search) begin(e *expected, r *Request) {
 
 // see searches the next part of the body.
 func (s *search) see(part []byte) {
-	s.start = append(s.start, part[:min(len(part), maxBodyStart-len(s.start))]...)
+	s.size += len(part)
 	text := s.want.text
 	for _, b := range part {
 		if s.found == len(text) {
@@ -90,13 +89,15 @@ func (s *search) Write(part []byte) (int, error) {
 	return len(part), nil
 }
 
-// result returns an error if the text did not occur.
+// result returns an error if the text did not occur. It does not quote the body, because reports show the error.
 func (s *search) result() error {
 	if s.want == nil || s.found == len(s.want.text) {
 		return nil
 	}
-	if len(s.start) == 0 {
+	if s.size == 0 {
 		return &Failure{Kind: KindBody, Text: fmt.Sprintf("the response has no body, so it does not contain %#.80q", s.want.text)}
 	}
-	return &Failure{Kind: KindBody, Text: fmt.Sprintf("the response does not contain %#.80q; it starts with %#q", s.want.text, s.start)}
+
+	text := fmt.Sprintf("the response does not contain %#.80q; it has %s", s.want.text, figure.Bytes(float64(s.size)))
+	return &Failure{Kind: KindBody, Text: text}
 }

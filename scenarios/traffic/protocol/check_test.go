@@ -56,7 +56,7 @@ func TestABodyWithoutTheExpectedTextIsAnError(t *testing.T) {
 		_, err = c.do(op, "", "")
 		require.Equal(t, KindBody, KindOf(err))
 		require.False(t, Broken(err), "the connection can still be used")
-		require.Contains(t, err.Error(), "does not contain `xyx`; it starts with `xxx")
+		require.Regexp(t, "does not contain `xyx`; it has [0-9.]+ k?B$", err.Error())
 
 		op = get("/none")
 		op.ExpectBody = "x"

@@ -31,7 +31,8 @@ func nextAddress(from *url.URL, location string) (*url.URL, error) {
 		return nil, &Failure{Kind: KindRedirect, Text: fmt.Sprintf("a redirect to %.80q", location)}
 	}
 	if !sameServer(to, from) {
-		return nil, &Failure{Kind: KindRedirect, Text: fmt.Sprintf("a redirect to another server: %.200s", to.Redacted())}
+		page := url.URL{Scheme: to.Scheme, Host: to.Host, Path: to.Path} // the query may have personal data
+		return nil, &Failure{Kind: KindRedirect, Text: fmt.Sprintf("a redirect to another server: %.200s", &page)}
 	}
 	return to, nil
 }

@@ -179,9 +179,10 @@ func TestAChangeIsProvedOrQuestioned(t *testing.T) {
 			[]string{"--fault=reset web->db"}, exit.Failed, []string{`POST /reviews`, `confirmed writes may be lost`},
 		},
 		"invented-content": {
-			[]string{"--fault=reset web->db", target}, exit.Failed, []string{`healthy: .*Kettle`, `instead: .*Unknown`},
+			[]string{"--fault=reset web->db", target}, exit.Failed,
+			[]string{`healthy: status 200, \d+ B`, `instead: status 200, \d+ B`},
 		},
-		"login": {nil, exit.Failed, []string{`POST /login, then\sGET\s/products`, `instead: .*Unknown`}},
+		"login": {nil, exit.Failed, []string{`POST /login, then\sGET\s/products`, `instead: status 200`}},
 	} {
 		t.Run(project, func(t *testing.T) {
 			e := engineerWith(t, project, "change-"+project)
@@ -195,6 +196,7 @@ func TestAChangeIsProvedOrQuestioned(t *testing.T) {
 			for _, pattern := range want.says {
 				require.Regexp(t, pattern, said)
 			}
+			require.NotContains(t, said, "Kettle", "a report quotes no response")
 		})
 	}
 }

@@ -18,6 +18,8 @@ var Formats = []string{"table", "json", "yaml", "markdown", "junit"}
 const FormatNames = "table, json, yaml, markdown or junit"
 
 func (r report) print(con *console.Console, format string) error {
+	defer r.keepExcerpts(con)
+
 	switch format {
 	case "table":
 		for _, e := range r.Experiments {

@@ -232,5 +232,5 @@ func reportSweep(con *console.Console, o Options, definition *labs.Lab, r sweep.
 			tests = append(tests, explore.Test{Name: name, Text: text, Fails: true})
 		}
 	}
-	return errors.Join(err, o.saveTests(con, needs, tests))
+	return errors.Join(err, o.saveTests(con, definition, needs, tests))
 }

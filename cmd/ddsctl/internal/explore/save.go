@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/explore/setup"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 )
@@ -52,15 +53,22 @@ func saveExplored(con *console.Console, o Options, definition *labs.Lab, r explo
 			tests = append(tests, test)
 		}
 	}
-	return o.saveTests(con, needs, tests)
+	return o.saveTests(con, definition, needs, tests)
 }
 
 // saveTests writes scenarios into the folder of --save, and prints what else they need.
-func (o Options) saveTests(con *console.Console, needs explore.Setup, tests []explore.Test) error {
+func (o Options) saveTests(con *console.Console, lab *labs.Lab, needs explore.Setup, tests []explore.Test) error {
 	if err := os.MkdirAll(o.Save, 0o755); err != nil {
 		return err
 	}
+
+	secrets := lab.Secrets()
 	for _, test := range tests {
+		if text := secrets.Values(test.Text); text != test.Text {
+			test.Text = text
+			con.Say("the test %s has %s in place of a secret of the project: let it read a variable instead",
+				test.Name, redact.Mask)
+		}
 		if err := writeTest(con, filepath.Join(o.Save, test.Name+".yaml"), test); err != nil {
 			return err
 		}

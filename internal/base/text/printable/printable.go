@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"unicode"
+
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
 )
 
 // MaxLength is the number of characters that are kept.
@@ -12,10 +14,8 @@ const MaxLength = 200
 
 var (
 	colours = regexp.MustCompile(`\x1b\[[0-9;]*m`)
-	// credential matches a secret after the text in its first group, and userinfo the password in a URL.
-	credential = regexp.MustCompile(
-		`(?i)(\b(?:bearer|basic) |[?&][\w.-]+=|(?:password|passwd|secret|token|key)["']?\s*[=:]\s*["']?)[^\s&"']+`)
-	userinfo = regexp.MustCompile(`(://[^\s:/@]*:)[^\s/]+@`)
+	// parameter matches a value in a query, which may be personal data whatever its name is.
+	parameter = regexp.MustCompile(`([?&][\w.-]+=)[^\s&"']+`)
 )
 
 // Line returns the beginning of a line, without credentials and control characters.
@@ -23,8 +23,8 @@ func Line(line string) string { return Cut(line, MaxLength) }
 
 // Cut is like Line, but keeps the given number of characters.
 func Cut(line string, length int) string {
-	line = credential.ReplaceAllString(colours.ReplaceAllString(line, ""), "${1}***")
-	line = userinfo.ReplaceAllString(line, "${1}***@")
+	line = redact.Text(colours.ReplaceAllString(line, ""))
+	line = parameter.ReplaceAllString(line, "${1}"+redact.Mask)
 	runes := []rune(strings.TrimSpace(strings.Map(func(r rune) rune {
 		if !unicode.IsPrint(r) {
 			return ' '

@@ -124,7 +124,7 @@ func dash(ctx context.Context, ws *workspace.Workspace, o dashOptions, execute E
 	}
 	home := &dashHome{ws: ws, interval: o.interval, past: newDashPast(), checkOutputs: o.checkOutputs}
 	options.Heard = home.past.add
-	options.Home, options.Commander = home, dashCommander{ws.Config, execute}
+	options.Home, options.Commander = home, filteredCommander{dashCommander{ws.Config, execute}, home}
 	if options.Session, err = home.first(ctx, args); err != nil {
 		if len(args) == 0 || o.snapshot != "" || !home.offers(ctx, args[0]) {
 			return err

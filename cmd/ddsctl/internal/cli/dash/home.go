@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/study"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -35,6 +36,7 @@ type dashHome struct {
 	interval time.Duration
 	past     *dashPast
 	mu       sync.Mutex // the app connects to the engine on first use
+	secrets  sync.Map   // the *redact.Filter of each lab that was opened, by its name
 }
 
 func (h *dashHome) running(ctx context.Context) ([]workspace.Lab, error) {
@@ -132,8 +134,10 @@ func (h *dashHome) session(ctx context.Context, lab workspace.Lab, named bool) (
 	if err != nil {
 		return nil, errors.Join(err, handle.Close())
 	}
+	secrets := handle.Secrets(ctx)
+	h.secrets.Store(lab.Name, secrets)
 	s := &tui.Session{Project: lab.Name, Lab: lab.Slug, Source: h.sourceOf(ctx, lab, handle),
-		Logs: dashLogs{client, lab}, Close: handle.Close, Named: named}
+		Logs: dashLogs{client, lab, secrets}, Close: handle.Close, Named: named}
 	if own := handle.Definition; own != nil && own.Guide() != "" {
 		s.Guide = study.GuideSoFar(own, progress.New("", nil))
 		if lab.Asked().FreePorts { // the commands in the guide have to reach this lab
@@ -180,14 +184,15 @@ func addFromCatalogue(ctx context.Context, replay *tui.Session) {
 
 // dashLogs follows the logs of a lab's nodes.
 type dashLogs struct {
-	engine logs.Engine
-	lab    workspace.Lab
+	engine  logs.Engine
+	lab     workspace.Lab
+	secrets *redact.Filter
 }
 
 // logTail is the number of past lines of each node that the dashboard shows at first.
 const logTail = 100
 
-// FollowLogs calls line for each log line of the lab's nodes.
+// FollowLogs calls line for each log line of the lab's nodes, without secrets.
 func (l dashLogs) FollowLogs(ctx context.Context, line func(pane.LogLine)) error {
 	return logs.Copy(ctx, l.engine, l.lab.Name, logs.Options{Follow: true, Tail: logTail,
 		Select: func(c engine.Container) bool { return c.Helper() == "" }},
@@ -198,7 +203,7 @@ func (l dashLogs) FollowLogs(ctx context.Context, line func(pane.LogLine)) error
 					name = known
 				}
 			}
-			return lineSink(func(text string) { line(pane.LogLine{Node: name, Text: text}) })
+			return lineSink(func(text string) { line(pane.LogLine{Node: name, Text: l.secrets.Text(text)}) })
 		})
 }
 

@@ -39,8 +39,9 @@ func LessonScreen(ws *workspace.Workspace, execute Executor) course.Screen {
 			return err
 		}
 		course := &dashCourse{config: ws.Config, adjusted: ws.Adjusted, play: play}
-		options.Home = &dashHome{ws: ws, interval: collect.DefaultInterval, past: newDashPast()}
-		options.Commander, options.Course = dashCommander{ws.Config, execute}, course
+		home := &dashHome{ws: ws, interval: collect.DefaultInterval, past: newDashPast()}
+		options.Home = home
+		options.Commander, options.Course = filteredCommander{dashCommander{ws.Config, execute}, home}, course
 		if err := tui.Run(ctx, options, tui.Terminal{Out: ws.Stdout}); err != nil {
 			return err
 		}

@@ -1,0 +1,82 @@
+// Package redact removes secrets from text that may be shared: reports, results, recordings and error messages.
+//
+// A Filter knows the secret values of a project, and finds them in their usual encodings. It also recognizes
+// credentials by their place, such as the password in a URL, whatever their value is.
+//
+//	var secrets redact.Filter
+//	secrets.AddSetting("DB_PASSWORD", "plum-Tiger-4471")
+//	secrets.Text("login with plum-Tiger-4471 failed") // login with xxxxx failed
+package redact
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"sync"
+)
+
+// Mask replaces a secret, as in url.URL.Redacted.
+const Mask = "xxxxx"
+
+// Filter hides secrets. The zero value and nil know no values. It is safe for concurrent use.
+type Filter struct {
+	mu      sync.RWMutex
+	secrets map[string]bool
+	byStart map[string][]string // the secrets that are searched for, by their first startSize bytes
+	public  map[string]bool     // names that any report shows, in lower case
+}
+
+// Text returns a text without the known secrets, and without anything else that stands in the place of a credential.
+// Use it for free text, such as a log line.
+func (f *Filter) Text(text string) string {
+	return replace(text, slices.Concat(f.find(text), f.findByPlace(text)))
+}
+
+// Values returns a text without the known secrets, and changes nothing else. Use it for text that is also data, such
+// as the name of an operation.
+func (f *Filter) Values(text string) string { return replace(text, f.find(text)) }
+
+// Error returns an error whose text has passed Text, or nil.
+func (f *Filter) Error(err error) error {
+	if err == nil {
+		return nil
+	}
+	if text := f.Text(err.Error()); text != err.Error() {
+		return filteredError{err, text}
+	}
+	return err
+}
+
+type filteredError struct {
+	cause error
+	text  string
+}
+
+func (e filteredError) Error() string { return e.text }
+func (e filteredError) Unwrap() error { return e.cause }
+
+// Text is Filter.Text without known secrets.
+func Text(text string) string { return (*Filter)(nil).Text(text) }
+
+// span is a part of a text, in bytes.
+type span struct{ start, end int }
+
+func (s span) of(text string) string { return text[s.start:s.end] }
+
+// replace masks parts of a text. Parts that overlap get one mask.
+func replace(text string, spans []span) string {
+	if len(spans) == 0 {
+		return text
+	}
+	slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.start, b.start) })
+
+	var out strings.Builder
+	done := 0
+	for _, s := range spans {
+		if s.start >= done {
+			out.WriteString(text[done:s.start] + Mask)
+		}
+		done = max(done, s.end)
+	}
+	return out.String() + text[done:]
+}
