@@ -1,9 +1,63 @@
 package sandbox
 
-import "github.com/compose-spec/compose-go/v2/types"
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/ddsctl/ddsctl/internal/egress"
+)
+
+// allowedFile lists the hosts of Allow.
+const allowedFile = "allowed-hosts"
+
+// bridgeKey is the network that replaces the engine's default bridge.
+const bridgeKey = "ddsctl-bridge"
+
+// Allow lets all copies in the sandbox reach these hosts. Call it before the first one is opened.
+func (s Sandbox) Allow(hosts []string) error {
+	if err := os.WriteFile(s.Path(allowedFile), []byte(strings.Join(hosts, "\n")), 0o600); err != nil {
+		return fmt.Errorf("save the allowed hosts: %w", err)
+	}
+	return nil
+}
+
+// Close marks a copy as closed to the outside, except for the given hosts and those of Allow.
+func (s Sandbox) Close(project *types.Project, hosts []string) error {
+	more, err := os.ReadFile(s.Path(allowedFile))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("read the allowed hosts: %w", err)
+	}
+	if err := egress.Close(project, slices.Concat(hosts, strings.Fields(string(more)))); err != nil {
+		return err
+	}
+
+	if _, closed := egress.Allowed(project); closed {
+		keepLogsLocal(project)
+	}
+	return nil
+}
+
+// keepLogsLocal replaces logging drivers with which the engine itself would send a copy's logs to another host.
+func keepLogsLocal(project *types.Project) {
+	local := []string{"", "json-file", "local", "none"}
+	for name, service := range project.Services {
+		if service.Logging != nil && !slices.Contains(local, service.Logging.Driver) {
+			service.Logging = &types.LoggingConfig{Driver: "json-file"}
+			project.Services[name] = service
+		}
+	}
+}
 
 // ownNetworks replaces each network with a new one. On a shared one, the copy would get the original's requests.
 func (s Sandbox) ownNetworks(project *types.Project) (notes []string) {
+	leaveDefaultBridge(project)
+
 	for key, network := range project.Networks {
 		if network.External {
 			notes = append(notes, "the copy has its own network in place of "+network.Name)
@@ -17,6 +71,22 @@ func (s Sandbox) ownNetworks(project *types.Project) (notes []string) {
 		project.Networks[key] = network
 	}
 	return notes
+}
+
+// leaveDefaultBridge moves the services with `network_mode: bridge`, which all projects share, to a network of the copy.
+func leaveDefaultBridge(project *types.Project) {
+	for name, service := range project.Services {
+		if service.NetworkMode != "bridge" {
+			continue
+		}
+		service.NetworkMode, service.Networks = "", map[string]*types.ServiceNetworkConfig{bridgeKey: nil}
+		project.Services[name] = service
+
+		if project.Networks == nil {
+			project.Networks = types.Networks{}
+		}
+		project.Networks[bridgeKey] = types.NetworkConfig{}
+	}
 }
 
 func hasFixedAddresses(project *types.Project, network string) bool {

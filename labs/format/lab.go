@@ -43,6 +43,9 @@ type Lab struct {
 	// Disposable lets ddsctl delete the lab's volumes without asking, so that it always starts clean. Default: true for
 	// a lab with exercises or from a class.
 	Disposable *bool `json:"disposable,omitempty" yaml:"disposable,omitempty"`
+	// AllowHosts are the hosts outside the project that its private copies may reach: names, addresses or subnets, each
+	// with an optional port, such as mail.example.org:587. The word all allows everything. Default: none.
+	AllowHosts []string `json:"allow_hosts,omitempty" yaml:"allow_hosts,omitempty"`
 	// Services are properties of services that Compose cannot express, by the name of the service.
 	Services map[string]Service `json:"services,omitempty" yaml:"services,omitempty" names:"service,strict"`
 	// Links are the expected connections of the lab, which are drawn even before there is traffic.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/system/paths"
+	"github.com/ddsctl/ddsctl/internal/egress"
 	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/strict"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -30,6 +31,7 @@ func (c *check) add(path, format string, args ...any) {
 func (l *Lab) validate() error {
 	c := &check{Places: l.places}
 	c.services("services", l.Services)
+	c.allowHosts(l.AllowHosts)
 	c.links(l.Links)
 	c.views("views", l.Views)
 	c.routes(l.Routes)
@@ -46,6 +48,14 @@ func (l *Lab) validate() error {
 		c.variant(strict.Join("variants", name), name, l.Variants[name])
 	}
 	return c.problems.Err()
+}
+
+func (c *check) allowHosts(hosts []string) {
+	for i, host := range hosts {
+		if _, err := egress.ParseHost(host); err != nil {
+			c.add(fmt.Sprintf("allow_hosts[%d]", i), "%s", err)
+		}
+	}
 }
 
 func (c *check) services(at string, services map[string]Service) {

@@ -77,7 +77,19 @@ func openCopy(ctx context.Context, box sandbox.Sandbox, ref string, options labs
 		return nil, err
 	}
 	lab.Notes = append(lab.Notes, notes...)
+
+	if err := box.Close(lab.Project, AllowedHosts(lab)); err != nil {
+		return nil, err
+	}
 	return lab, nil
+}
+
+// AllowedHosts returns the hosts that a lab's lab.yaml allows its private copies to reach.
+func AllowedHosts(lab *labs.Lab) []string {
+	if lab.Format == nil {
+		return nil
+	}
+	return lab.Format.AllowHosts
 }
 
 // LabOptions returns the options with which Open opens a lab.

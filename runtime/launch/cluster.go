@@ -33,9 +33,12 @@ type cluster interface {
 // clusterWorkers is the number of concurrent changes in a cluster. Each of them mostly waits for a machine.
 const clusterWorkers = 16
 
-// Check returns an error that names everything in a lab that a cluster cannot run, or nil for a container engine. It
-// sends no request. Call it before Up, which refuses a service only when its turn comes.
+// Check returns an error that names everything in a lab that a cluster cannot run, or why a private copy cannot be
+// closed. It sends no request. Call it before Up, which refuses a service only when its turn comes.
 func (l *Launcher) Check(spec plan.Spec) error {
+	if err := l.checkClosable(spec.Project); err != nil {
+		return err
+	}
 	if l.cluster == nil {
 		return nil
 	}

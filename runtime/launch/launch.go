@@ -59,6 +59,7 @@ type Options struct {
 // Launcher starts labs in one engine.
 type Launcher struct {
 	engine  Engine
+	options Options
 	life    *lifecycle.Lifecycle
 	supply  imageSource
 	cluster cluster // nil for a container engine
@@ -66,7 +67,7 @@ type Launcher struct {
 
 // New returns a Launcher.
 func New(e Engine, options Options) *Launcher {
-	l := &Launcher{engine: e, supply: supply.Elsewhere{}}
+	l := &Launcher{engine: e, options: options, supply: supply.Elsewhere{}}
 	life := lifecycle.Options{Address: options.Address, LockDir: options.LockDir}
 	if l.cluster, _ = e.(cluster); l.cluster != nil {
 		life.Workers = clusterWorkers
@@ -109,8 +110,12 @@ func (s Show) serial() Show {
 }
 
 // Up starts or updates the lab so that it matches the specification. The helpers are optional: if they are unavailable,
-// the lab runs without them, and the result contains a warning.
+// the lab runs without them, and the result contains a warning. A project that is marked as closed (package egress)
+// starts behind a fence, or not at all.
 func (l *Launcher) Up(ctx context.Context, spec plan.Spec, options UpOptions, show Show) (lifecycle.Result, error) {
+	if err := l.checkClosable(spec.Project); err != nil {
+		return lifecycle.Result{}, err
+	}
 	if !options.DryRun {
 		release, err := l.supply.Hold(ctx) // keeps the images until the containers have been created from them
 		if err != nil {
@@ -175,12 +180,11 @@ func (l *Launcher) carryOut(ctx context.Context, spec plan.Spec, options UpOptio
 	if err != nil {
 		return lifecycle.Result{}, err
 	}
-	var result lifecycle.Result
-	if options.Scale != nil {
-		result, err = l.life.Scale(ctx, spec, options.Scale, options.UpOptions, show.Step)
-	} else {
-		result, err = l.life.Up(ctx, spec, options.UpOptions, show.Step)
+	apply := l.apply
+	if isClosed(spec.Project) {
+		apply = l.applyClosed
 	}
+	result, err := apply(ctx, spec, options, show)
 	if errors.Is(err, engine.ErrNotFound) {
 		for _, id := range spec.ImageIDs {
 			if _, gone := l.supply.ID(ctx, id); errors.Is(gone, engine.ErrNotFound) {
@@ -193,6 +197,14 @@ func (l *Launcher) carryOut(ctx context.Context, spec plan.Spec, options UpOptio
 		result.Warnings = append([]string{text}, result.Warnings...)
 	}
 	return result, err
+}
+
+// apply changes the containers of a prepared specification.
+func (l *Launcher) apply(ctx context.Context, spec plan.Spec, options UpOptions, show Show) (lifecycle.Result, error) {
+	if options.Scale != nil {
+		return l.life.Scale(ctx, spec, options.Scale, options.UpOptions, show.Step)
+	}
+	return l.life.Up(ctx, spec, options.UpOptions, show.Step)
 }
 
 // prepare provides all images and adds the helpers to the specification. A dry run only checks which images exist.
@@ -289,7 +301,7 @@ func (l *Launcher) Down(ctx context.Context, project string, options lifecycle.D
 	if !options.DryRun && l.cluster == nil {
 		resets = l.drain(ctx, project, show)
 	}
-	result, err := l.life.Down(ctx, project, options, show.Step)
+	result, err := l.downWithFence(ctx, project, options, show)
 	result.Warnings = append(resets, result.Warnings...)
 	if err == nil && !options.DryRun && l.cluster != nil {
 		return result, l.cluster.Sweep(ctx, project)

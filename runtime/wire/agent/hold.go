@@ -129,6 +129,9 @@ func (a *Agent) closeIdleKeeper() error {
 	}
 	err := a.keeper.Close()
 	a.keeper = nil
+	if err := nft.RemoveRetiredFences(); err != nil {
+		a.log.Warn("the empty tables of removed copies stay", "why", err)
+	}
 	return err
 }
 

@@ -17,7 +17,7 @@ import (
 
 // Remnants lists the tables with ddsctl's names that no process owns, except those of the given projects. The kernel
 // removes a table when its owner exits. A table without an owner was created by an early version of ddsctl, whose
-// tables had none.
+// tables had none. It also lists the fences of copies that no longer exist.
 func Remnants(projects []string) ([]wire.Remnant, error) {
 	conn, err := nftables.New()
 	if err != nil {
@@ -32,7 +32,8 @@ func Remnants(projects []string) ([]wire.Remnant, error) {
 		inUse := slices.ContainsFunc(projects, func(p string) bool {
 			return t.Name == TableName(p) || strings.HasPrefix(t.Name, TableName(p)+"-lanes-")
 		})
-		if strings.HasPrefix(t.Name, TableName("")) && !owned(t) && !inUse {
+		isOwnerless := strings.HasPrefix(t.Name, TableName("")) && !owned(t) && !inUse
+		if isOwnerless || isAbandonedFence(conn, t) {
 			left = append(left, wire.Remnant{Kind: wire.RemnantTable, Name: t.Name, Family: byte(t.Family)})
 		}
 	}
@@ -51,14 +52,18 @@ func owned(t *nftables.Table) bool {
 func Sweep(remnants []wire.Remnant) error {
 	var failed error
 	for _, r := range remnants {
-		if r.Kind != wire.RemnantTable || !strings.HasPrefix(r.Name, TableName("")) {
+		if r.Kind != wire.RemnantTable {
 			continue
 		}
 		conn, err := nftables.New()
 		if err != nil {
 			return fmt.Errorf("open a netfilter socket: %w", err)
 		}
-		conn.DelTable(&nftables.Table{Name: r.Name, Family: nftables.TableFamily(r.Family)})
+		table := &nftables.Table{Name: r.Name, Family: nftables.TableFamily(r.Family)}
+		if !strings.HasPrefix(r.Name, TableName("")) && !isAbandonedFence(conn, table) {
+			continue
+		}
+		conn.DelTable(table)
 		if err := conn.Flush(); err != nil && !errors.Is(err, unix.ENOENT) && !errors.Is(err, unix.EPERM) {
 			failed = errors.Join(failed, fmt.Errorf("remove the table %s: %w", r.Name, err))
 		}

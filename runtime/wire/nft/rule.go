@@ -162,11 +162,15 @@ func protocolName(number byte) string {
 }
 
 // isOpening matches the first packet of a TCP connection: SYN without ACK.
-func isOpening() Statement {
-	return Statement{"tcp flags syn / syn,ack", []expr.Any{
+func isOpening() Statement { return opening(expr.CmpOpEq, "") }
+
+func isNotOpening() Statement { return opening(expr.CmpOpNeq, "!= ") }
+
+func opening(op expr.CmpOp, sign string) Statement {
+	return Statement{"tcp flags " + sign + "syn / syn,ack", []expr.Any{
 		&expr.Payload{DestRegister: firstRegister, Base: expr.PayloadBaseTransportHeader, Offset: 13, Len: 1},
 		&expr.Bitwise{SourceRegister: firstRegister, DestRegister: firstRegister, Len: 1, Mask: []byte{0x12}, Xor: []byte{0}},
-		equal([]byte{0x02}),
+		compare(op, []byte{0x02}),
 	}}
 }
 

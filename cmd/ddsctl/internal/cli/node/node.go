@@ -32,6 +32,7 @@ func NewCommand(con *console.Console) *cobra.Command {
 		newEtcdCommand(),
 		newEtcdctlCommand(con),
 		newEventsCommand(con),
+		newFenceCommand(con),
 		newFetchCommand(con),
 		newFileIOCommand(con),
 		newFillCommand(),

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/version"
 	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/probe"
+	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/agent"
 )
 
@@ -20,11 +21,11 @@ func runWire(ctx context.Context, con *console.Console, o wireOptions) (err erro
 	log := logger(con)
 	o.seed = cmp.Or(o.seed, rand.Uint64())
 	log.Info("wire", "version", version.Get().Version, "seed", o.seed)
-	wire, err := agent.New(agent.Options{Folder: o.folder, Seed: o.seed, Log: log, Machine: o.machine})
+	a, err := agent.New(agent.Options{Folder: o.folder, Seed: o.seed, Log: log, Machine: o.machine})
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, wire.Close()) }()
+	defer func() { err = errors.Join(err, a.Close()) }()
 	listener, err := control.Listen(o.socket)
 	if err != nil {
 		return err
@@ -32,9 +33,13 @@ func runWire(ctx context.Context, con *console.Console, o wireOptions) (err erro
 	ctx, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup
 	defer running.Wait()
-	defer cancel()                           // before the wait
-	running.Go(func() { _ = wire.Run(ctx) }) // only ends with ctx
-	return control.Serve(ctx, listener, control.Merge(wire.Handlers(), probe.Handlers(probe.Options{})))
+	defer cancel()                        // before the wait
+	running.Go(func() { _ = a.Run(ctx) }) // only ends with ctx
+	return control.Serve(ctx, listener, control.Merge(a.Handlers(), probe.Handlers(probe.Options{})))
+}
+
+func runFence(ctx context.Context, ask wire.FenceAsk) (wire.FenceReply, error) {
+	return agent.Fence(ctx, ask)
 }
 
 // runLoopback serves one client on the standard streams.

@@ -7,6 +7,7 @@ import (
 	"errors"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 func runWire(context.Context, *console.Console, wireOptions) error {
@@ -15,4 +16,8 @@ func runWire(context.Context, *console.Console, wireOptions) error {
 
 func runLoopback(context.Context, *console.Console) error {
 	return errors.New("the loopback helper only runs on Linux, inside a lab")
+}
+
+func runFence(context.Context, wire.FenceAsk) (wire.FenceReply, error) {
+	return wire.FenceReply{}, errors.New("the fence helper only runs on Linux, inside a lab")
 }

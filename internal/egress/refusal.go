@@ -1,0 +1,79 @@
+package egress
+
+import (
+	"cmp"
+	"fmt"
+	"net"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Advice tells the user how to allow a host.
+const Advice = "to allow a host, add it to allow_hosts in lab.yaml, or use --allow-host HOST[:PORT]"
+
+// Refusal counts the attempts of one service to reach one destination outside its copy.
+type Refusal struct {
+	From     string `json:"from"`           // a service, or client for the traffic client
+	Host     string `json:"host"`           // its name in the service's hosts file, or else its address
+	Port     uint16 `json:"port,omitempty"` // 0 if the protocol has none
+	Protocol string `json:"protocol"`       // tcp, udp, icmp, or the number of another
+	Count    uint64 `json:"count"`          // of connections for TCP, and otherwise of packets
+}
+
+// String returns a line such as "web -> mail.example.org:587 (tcp), 12 times".
+func (r Refusal) String() string {
+	to := r.Host
+	if r.Port != 0 {
+		to = net.JoinHostPort(r.Host, strconv.Itoa(int(r.Port)))
+	}
+
+	times := fmt.Sprintf("%d times", r.Count)
+	if r.Count == 1 {
+		times = "once"
+	}
+	return fmt.Sprintf("%s -> %s (%s), %s", r.From, to, r.Protocol, times)
+}
+
+// Refusals are the refused connections of one or more copies.
+type Refusals []Refusal
+
+// Sum adds up the counts of the same service and destination, and sorts the result by these.
+func Sum(lists ...Refusals) Refusals {
+	counts := map[Refusal]uint64{}
+	for _, r := range slices.Concat(lists...) {
+		counts[Refusal{From: r.From, Host: r.Host, Port: r.Port, Protocol: r.Protocol}] += r.Count
+	}
+
+	var sum Refusals
+	for r, count := range counts {
+		r.Count = count
+		sum = append(sum, r)
+	}
+	slices.SortFunc(sum, func(a, b Refusal) int {
+		return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.Host, b.Host), cmp.Compare(a.Port, b.Port),
+			cmp.Compare(a.Protocol, b.Protocol))
+	})
+	return sum
+}
+
+// String returns a heading, a line for each refusal and the Advice, or "" if there are none.
+func (all Refusals) String() string {
+	if len(all) == 0 {
+		return ""
+	}
+
+	lines := []string{"a private copy cannot reach the outside, so these connections were refused:"}
+	for _, r := range all {
+		lines = append(lines, "  "+r.String())
+	}
+	return strings.Join(append(lines, Advice), "\n")
+}
+
+// Explain adds the refusals to an error that they may have caused. It returns nil if err is nil.
+func (all Refusals) Explain(err error) error {
+	if err == nil || len(all) == 0 {
+		return err
+	}
+	return fmt.Errorf("%w\n%s", err, all)
+}

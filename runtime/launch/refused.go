@@ -1,0 +1,124 @@
+package launch
+
+import (
+	"context"
+	"fmt"
+	"hash/crc32"
+	"net/netip"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/internal/egress"
+	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/helper"
+	"github.com/ddsctl/ddsctl/runtime/wire"
+)
+
+// Refused returns the connections to the outside that a project has been refused since its start. A project that is
+// not closed has none.
+func (l *Launcher) Refused(ctx context.Context, project string) (egress.Refusals, error) {
+	state, err := l.engine.State(ctx, project)
+	if err != nil || !isFenced(state) {
+		return nil, err
+	}
+
+	var reply wire.FenceReply
+	image, err := l.fenceImage(ctx, helperImage(state))
+	if err == nil {
+		reply, err = l.runFence(ctx, image, wire.FenceAsk{Action: wire.FenceRead, Project: project}, nil)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("list the refused connections of %s: %w", project, err)
+	}
+
+	var all egress.Refusals
+	names := map[string]map[netip.Addr]string{} // by container
+	for _, r := range reply.Refused {
+		refusal := egress.Refusal{
+			From: r.From.String(), Host: r.To.String(), Port: r.Port, Protocol: r.Protocol, Count: r.Count,
+		}
+		if senders := sendersOf(r, helper.Nodes(state)); len(senders) > 0 {
+			id := senders[0].ID
+			if names[id] == nil {
+				names[id] = l.hostNames(ctx, id)
+			}
+			refusal.From = servicesOf(senders)
+			if name := names[id][r.To]; name != "" {
+				refusal.Host = name
+			}
+		}
+		all = append(all, refusal)
+	}
+	return egress.Sum(all), nil
+}
+
+// ttlOf returns the TTL with which a service of a closed project sends IPv4 packets. An address does not identify the
+// sender: the engine forgets it when a container exits, and gives it to the next one.
+func ttlOf(service string) uint8 {
+	const first, count = 65, 190 // above the usual 64, and below the 255 of some protocols
+	return uint8(first + crc32.ChecksumIEEE([]byte(service))%count)
+}
+
+// sendersOf returns the nodes that may have sent the packets of a counter: those with their TTL. The address decides
+// if several services have that TTL, or none.
+func sendersOf(r wire.Refused, nodes []engine.Container) []engine.Container {
+	var byTTL, byAddress, byBoth []engine.Container
+	for _, c := range nodes {
+		hasTTL, hasAddress := ttlOf(c.Service) == r.TTL, slices.Contains(c.AllAddresses(), r.From)
+		switch {
+		case hasTTL && hasAddress:
+			byBoth = append(byBoth, c)
+		case hasTTL:
+			byTTL = append(byTTL, c)
+		case hasAddress:
+			byAddress = append(byAddress, c)
+		}
+	}
+
+	switch {
+	case len(byBoth) > 0:
+		return byBoth
+	case len(byTTL) > 0:
+		return byTTL
+	}
+	return byAddress
+}
+
+// servicesOf names the services of sorted nodes.
+func servicesOf(nodes []engine.Container) string {
+	var names []string
+	for _, c := range nodes {
+		if kind := c.Helper(); kind != "" {
+			names = append(names, kind)
+		} else {
+			names = append(names, c.Service)
+		}
+	}
+	return strings.Join(slices.Compact(names), " or ")
+}
+
+// hostNames returns the names in a container's hosts file, by address. An address with several entries has no name,
+// because the node may have asked for any of them.
+func (l *Launcher) hostNames(ctx context.Context, id string) map[netip.Addr]string {
+	var file []byte
+	if e, ok := l.engine.(fencer); ok {
+		file, _ = e.ReadFile(ctx, id, "/etc/hosts") // without it, the addresses are shown
+	}
+
+	names := map[netip.Addr]string{}
+	for line := range strings.Lines(string(file)) {
+		words := strings.Fields(line)
+		if len(words) < 2 {
+			continue
+		}
+		address, err := netip.ParseAddr(words[0])
+		if err != nil {
+			continue
+		}
+		if _, again := names[address]; again {
+			words[1] = ""
+		}
+		names[address] = words[1]
+	}
+	return names
+}
