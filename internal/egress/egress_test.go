@@ -59,6 +59,7 @@ func TestRefusalsAreSummedAndExplainAnError(t *testing.T) {
 	require.ErrorIs(t, sum.Explain(failure), failure)
 	require.ErrorContains(t, sum.Explain(failure),
 		"\n  db -> 2001:db8::1 (icmp), once\n  web -> mail.example.org:25 (tcp), 4 times\n")
+	require.Equal(t, egress.Refusals{mail}, sum.Since(egress.Refusals{mail, ping}))
 	require.NoError(t, sum.Explain(nil))
 	require.Equal(t, failure, egress.Sum().Explain(failure))
 }

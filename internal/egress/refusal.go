@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// Advice tells the user how to allow a host.
-const Advice = "to allow a host, add it to allow_hosts in lab.yaml, or use --allow-host HOST[:PORT]"
+// advice tells the user how to allow a host.
+const advice = "to allow a host, add it to allow_hosts in lab.yaml, or give the command --allow-host HOST[:PORT]"
 
 // Refusal counts the attempts of one service to reach one destination outside its copy.
 type Refusal struct {
@@ -35,6 +35,11 @@ func (r Refusal) String() string {
 	return fmt.Sprintf("%s -> %s (%s), %s", r.From, to, r.Protocol, times)
 }
 
+func (r Refusal) key() Refusal {
+	r.Count = 0
+	return r
+}
+
 // Refusals are the refused connections of one or more copies.
 type Refusals []Refusal
 
@@ -42,7 +47,7 @@ type Refusals []Refusal
 func Sum(lists ...Refusals) Refusals {
 	counts := map[Refusal]uint64{}
 	for _, r := range slices.Concat(lists...) {
-		counts[Refusal{From: r.From, Host: r.Host, Port: r.Port, Protocol: r.Protocol}] += r.Count
+		counts[r.key()] += r.Count
 	}
 
 	var sum Refusals
@@ -57,7 +62,23 @@ func Sum(lists ...Refusals) Refusals {
 	return sum
 }
 
-// String returns a heading, a line for each refusal and the Advice, or "" if there are none.
+// Since returns what has been added since an earlier reading of the same copy.
+func (all Refusals) Since(earlier Refusals) (added Refusals) {
+	before := map[Refusal]uint64{}
+	for _, r := range earlier {
+		before[r.key()] = r.Count
+	}
+
+	for _, r := range all {
+		if r.Count > before[r.key()] {
+			r.Count -= before[r.key()]
+			added = append(added, r)
+		}
+	}
+	return added
+}
+
+// String returns a heading, a line for each refusal and advice, or "" if there are none.
 func (all Refusals) String() string {
 	if len(all) == 0 {
 		return ""
@@ -67,7 +88,7 @@ func (all Refusals) String() string {
 	for _, r := range all {
 		lines = append(lines, "  "+r.String())
 	}
-	return strings.Join(append(lines, Advice), "\n")
+	return strings.Join(append(lines, advice), "\n")
 }
 
 // Explain adds the refusals to an error that they may have caused. It returns nil if err is nil.

@@ -13,27 +13,51 @@ import (
 	"github.com/ddsctl/ddsctl/internal/egress"
 )
 
-// allowedFile lists the hosts of Allow.
-const allowedFile = "allowed-hosts"
+// The files with the hosts of Allow and of Declare.
+const (
+	allowedFile  = "allowed-hosts"
+	declaredFile = "declared-hosts"
+)
 
 // bridgeKey is the network that replaces the engine's default bridge.
 const bridgeKey = "ddsctl-bridge"
 
-// Allow lets all copies in the sandbox reach these hosts. Call it before the first one is opened.
-func (s Sandbox) Allow(hosts []string) error {
-	if err := os.WriteFile(s.Path(allowedFile), []byte(strings.Join(hosts, "\n")), 0o600); err != nil {
+// Allow lets all copies in the sandbox reach these hosts too. Call it before the first one is opened.
+func (s Sandbox) Allow(hosts []string) error { return s.saveHosts(allowedFile, hosts) }
+
+// Declare is like Allow, but the hosts replace those that each copy's own files declare.
+func (s Sandbox) Declare(hosts []string) error { return s.saveHosts(declaredFile, hosts) }
+
+func (s Sandbox) saveHosts(file string, hosts []string) error {
+	if err := os.WriteFile(s.Path(file), []byte(strings.Join(hosts, "\n")), 0o600); err != nil {
 		return fmt.Errorf("save the allowed hosts: %w", err)
 	}
 	return nil
 }
 
-// Close marks a copy as closed to the outside, except for the given hosts and those of Allow.
-func (s Sandbox) Close(project *types.Project, hosts []string) error {
-	more, err := os.ReadFile(s.Path(allowedFile))
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("read the allowed hosts: %w", err)
+// hostsIn returns the hosts of saveHosts, or the fallback if there is no such file.
+func (s Sandbox) hostsIn(file string, fallback []string) ([]string, error) {
+	text, err := os.ReadFile(s.Path(file))
+	if errors.Is(err, fs.ErrNotExist) {
+		return fallback, nil
 	}
-	if err := egress.Close(project, slices.Concat(hosts, strings.Fields(string(more)))); err != nil {
+	if err != nil {
+		return nil, fmt.Errorf("read the allowed hosts: %w", err)
+	}
+	return strings.Fields(string(text)), nil
+}
+
+// Close marks a copy as closed to the outside, except for the hosts that its files declare and those of Allow.
+func (s Sandbox) Close(project *types.Project, declared []string) error {
+	declared, err := s.hostsIn(declaredFile, declared)
+	if err != nil {
+		return err
+	}
+	allowed, err := s.hostsIn(allowedFile, nil)
+	if err != nil {
+		return err
+	}
+	if err := egress.Close(project, slices.Concat(declared, allowed)); err != nil {
 		return err
 	}
 
@@ -73,7 +97,7 @@ func (s Sandbox) ownNetworks(project *types.Project) (notes []string) {
 	return notes
 }
 
-// leaveDefaultBridge moves the services with `network_mode: bridge`, which all projects share, to a network of the copy.
+// leaveDefaultBridge moves services from `network_mode: bridge`, which all projects share, to a network of the copy.
 func leaveDefaultBridge(project *types.Project) {
 	for name, service := range project.Services {
 		if service.NetworkMode != "bridge" {

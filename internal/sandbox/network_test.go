@@ -41,3 +41,13 @@ func TestACopyIsClosedUnlessEverythingIsAllowed(t *testing.T) {
 	require.False(t, closed)
 	require.Equal(t, "syslog", project.Services["web"].Logging.Driver)
 }
+
+func TestARevisionCannotAllowWhatTheWorkingTreeDoesNot(t *testing.T) {
+	s, project := newSandbox(t), &types.Project{}
+	require.NoError(t, s.Declare(nil))
+	require.NoError(t, s.Close(project, []string{egress.All}))
+
+	hosts, closed := egress.Allowed(project)
+	require.True(t, closed)
+	require.Empty(t, hosts)
+}

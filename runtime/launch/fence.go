@@ -5,8 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"maps"
 	"net/netip"
+	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -62,10 +65,7 @@ func (l *Launcher) checkClosable(project *types.Project) error {
 
 	var ways []string
 	for name, service := range project.Services {
-		mode := service.NetworkMode
-		if mode != "" && mode != "none" && !strings.HasPrefix(mode, types.ServicePrefix) {
-			ways = append(ways, fmt.Sprintf("service %s has network_mode: %s", name, mode))
-		}
+		ways = append(ways, sharedWithHost(name, service)...)
 		for key := range service.Networks {
 			if network := project.Networks[key]; network.External {
 				ways = append(ways, fmt.Sprintf("network %s is external", key))
@@ -79,6 +79,36 @@ func (l *Launcher) checkClosable(project *types.Project) error {
 	}
 	slices.Sort(ways)
 	return cannotClose(errors.New(strings.Join(slices.Compact(ways), ", and ")))
+}
+
+// sharedWithHost describes the namespaces and the sockets through which a service reaches programs outside its project.
+func sharedWithHost(name string, service types.ServiceConfig) (ways []string) {
+	modes := map[string]string{"network_mode": service.NetworkMode, "pid": service.Pid, "ipc": service.Ipc}
+	for key, mode := range modes {
+		isOwn := slices.Contains([]string{"", "none", "private", "shareable"}, mode)
+		if !isOwn && !strings.HasPrefix(mode, types.ServicePrefix) {
+			ways = append(ways, fmt.Sprintf("service %s has %s: %s", name, key, mode))
+		}
+	}
+
+	for _, m := range service.Volumes {
+		if m.Type == types.VolumeTypeBind && leadsToSockets(m.Source) {
+			ways = append(ways, fmt.Sprintf("service %s mounts %s", name, m.Source))
+		}
+	}
+	return ways
+}
+
+// leadsToSockets reports whether a path is a socket, or one of the folders in which the host's services keep theirs.
+func leadsToSockets(path string) bool {
+	info, err := os.Stat(path)
+	if err != nil { // the engine's socket may only exist in its virtual machine
+		return strings.HasSuffix(path, ".sock")
+	}
+
+	parent := filepath.Dir(path)
+	isRunFolder := slices.Contains([]string{"/run", "/var/run"}, path) || parent == "/run" || parent == "/var/run"
+	return info.Mode()&fs.ModeSocket != 0 || (info.IsDir() && isRunFolder)
 }
 
 // behindFence returns a copy of a project whose bridges have the names that its fence applies to, and whose services

@@ -110,6 +110,12 @@ func TestACopyThatCannotBeClosedOnlyStartsIfEverythingIsAllowed(t *testing.T) {
 		"network default has the driver macvlan": func(_ *fencing, p *types.Project) {
 			p.Networks["default"] = types.NetworkConfig{Name: "lab_default", Driver: "macvlan"}
 		},
+		"service web mounts /var/run/docker.sock": func(_ *fencing, p *types.Project) {
+			const socket = "/var/run/docker.sock"
+			web := p.Services["web"]
+			web.Volumes = []types.ServiceVolumeConfig{{Type: types.VolumeTypeBind, Source: socket, Target: socket}}
+			p.Services["web"] = web
+		},
 		"service web has network_mode: host": func(_ *fencing, p *types.Project) {
 			web := p.Services["web"]
 			web.NetworkMode, web.Networks = "host", nil

@@ -31,6 +31,9 @@ import (
 // The copy has its own name, ports and image tags, and is built from the project's current files. Its volumes start
 // empty, except that it gets a copy of those with a fixed name, and of mounted folders. So tests can run in parallel and
 // beside the same project. The copy is removed when the test ends.
+//
+// The copy cannot reach the outside, including the test's own listeners, except for the allow_hosts of its lab.yaml.
+// The test's log lists the connections that were refused.
 func Start(t testing.TB, project string) *System {
 	t.Helper()
 	s, action := connect(t), "start "+project
@@ -74,9 +77,24 @@ func Start(t testing.TB, project string) *System {
 	}
 	s.must(action, err)
 	s.open(name, files)
+	t.Cleanup(s.logRefused)
 	_, err = s.lab.Wire(s.ctx) // a lab can start without it, but a test needs it
 	s.must(action, err)
 	return s
+}
+
+// logRefused logs the connections to the outside that the copy has been refused.
+func (s *System) logRefused() {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.ctx), cleanupTimeout)
+	defer cancel()
+
+	refused, err := s.lab.Refused(ctx)
+	if err != nil {
+		s.t.Log("ddstest: " + err.Error())
+	}
+	if len(refused) > 0 {
+		s.t.Log("ddstest: " + refused.String())
+	}
 }
 
 // Attach attaches to the containers on a network, given by its name or ID, such as those of testcontainers-go. A node is

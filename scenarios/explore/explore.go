@@ -15,6 +15,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/egress"
 	"github.com/ddsctl/ddsctl/internal/judge/impact"
 	"github.com/ddsctl/ddsctl/internal/judge/invariant"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
@@ -137,6 +138,8 @@ type Result struct {
 	Unused []string `json:"unused_links,omitempty"`
 	// Stopped is the reason why Run ended early, or "".
 	Stopped string `json:"stopped,omitempty"`
+	// Refused are the connections to the outside that the private copy has tried to open.
+	Refused egress.Refusals `json:"refused_connections,omitempty"`
 	// Strain is a warning if the lab's programs had to wait for a processor, or "".
 	Strain string `json:"strain,omitempty"`
 	// AtRest is how they waited while the Baseline was measured. Older results do not have it.

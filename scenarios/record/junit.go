@@ -26,6 +26,7 @@ type (
 		Time     string      `xml:"time,attr"`
 		Start    string      `xml:"timestamp,attr"`
 		Cases    []junitCase `xml:"testcase"`
+		Output   string      `xml:"system-out,omitempty"`
 	}
 	junitCase struct {
 		Name    string        `xml:"name,attr"`
@@ -54,6 +55,7 @@ func JUnit(w io.Writer, records []Record) error {
 			name = fmt.Sprintf("%s#%d", name, i+1)
 		}
 		suite := junitSuite{Name: name, Time: fmt.Sprintf("%.3f", r.Duration().Seconds()), Start: r.Start.UTC().Format("2006-01-02T15:04:05")}
+		suite.Output = r.Refused.String()
 		add := func(name string, verdict expect.Verdict, message, text string) {
 			c := junitCase{Name: name, Class: r.Lab + "." + r.Scenario}
 			text = strings.TrimSpace(message + "\n" + text) // GitLab shows only the text, not the message

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/egress"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -62,6 +63,8 @@ type Record struct {
 	Error       string `json:"error,omitempty"` // why the run stopped early
 	// Unrecovered says what was still wrong with the lab after the run's faults were healed. It changes no verdict.
 	Unrecovered string `json:"unrecovered,omitempty"`
+	// Refused are the connections to the outside that the private copy has tried to open.
+	Refused egress.Refusals `json:"refused_connections,omitempty"`
 	// ComparedWith has the folder names of the earlier runs of the same comparison. They are beside this run's folder.
 	ComparedWith []string `json:"compared_with,omitempty"`
 

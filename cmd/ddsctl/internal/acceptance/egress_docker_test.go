@@ -4,7 +4,9 @@ package acceptance
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
+	"html"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -13,6 +15,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -64,7 +67,7 @@ func requireNoFence(t *testing.T, project string) {
 	tables, err := conn.ListTables()
 	require.NoError(t, err)
 	for _, table := range tables {
-		if _, err := conn.ListChain(table, "retired"); err != nil { // an empty one stays while another lab delays packets
+		if _, err := conn.ListChain(table, "retired"); err != nil { // empty ones wait for labs that delay packets
 			require.NotContains(t, table.Name, project)
 		}
 	}
@@ -91,7 +94,7 @@ func TestACopyStaysClosedFromItsFirstNodeToItsRemoval(t *testing.T) {
 	inside.run("lab", "up", e.dir)
 	inside.run("lab", "scale", "db=2")
 	inside.run("lab", "restart", "legacy")
-	inside.try("traffic", "run", "http://"+mail.address.String()+"/", "--for", "1s", "--rate", "5")
+	inside.run("traffic", "start", "--target", "http://"+mail.address.String()+"/", "--rate", "5")
 	require.Equal(t, "refused\n", call("web", neighbour, "8000"))
 
 	state := inside.state()
@@ -137,6 +140,71 @@ func TestACopyStaysClosedFromItsFirstNodeToItsRemoval(t *testing.T) {
 
 	inside.run("lab", "down", inside.name, "--volumes")
 	requireNoFence(t, inside.name)
+}
+
+// outsideScenario only waits. Its lab is the project of outside.txtar.
+const outsideScenario = `version: 1
+title: Wait
+lab: .
+phases:
+  - {name: calm, for: 2s}
+`
+
+func TestEveryResultListsTheRefusedConnections(t *testing.T) {
+	e := engineerWith(t, "refused", "outside")
+	mail := newMailProvider(e)
+	e.commit("lab.yaml", e.read("lab.yaml")+`workloads:
+  - {name: users, target: "http://web:8000/", timeout: 500ms, arrival: {rate: 10}}
+experiments:
+  - {name: hang, label: web hangs, steps: [{inject: [pause, web]}], window: 2s, figure: errors, value: failed}
+`)
+	e.commit("wait.yaml", outsideScenario)
+	scenario, page := filepath.Join(e.dir, "wait.yaml"), filepath.Join(t.TempDir(), "page.html")
+	line := "db -> mail.test:" + mail.port() + " (tcp), once"
+
+	out, said, _ := e.try("scenario", "run", scenario, "--repeat", "2", "-o", "json")
+	var runs []struct {
+		Refused egress.Refusals `json:"refused_connections"`
+	}
+	require.NoError(t, json.Unmarshal([]byte(out), &runs), said)
+	require.Len(t, runs, 2)
+	require.Contains(t, runs[0].Refused.String(), line)
+	require.NotContains(t, runs[1].Refused.String(), "db ->", "db only calls when it starts")
+
+	out, said, _ = e.try("explore", e.dir, "--only", "pause web", "--hold", "1s", "-o", "junit", "--html", page)
+	require.Contains(t, html.UnescapeString(out), line, said)
+	written, err := os.ReadFile(page)
+	require.NoError(t, err)
+	require.Contains(t, html.UnescapeString(string(written)), line)
+
+	e.commit("app/call.py", e.read("app/call.py")+"# changed\n")
+	out, said, _ = e.try("experiment", e.dir, "--before", "HEAD~1", "-o", "markdown")
+	require.Contains(t, out, "db -> mail.test:"+mail.port()+" (tcp), 2 times", said)
+	require.Zero(t, mail.calls.Load())
+
+	out, said, _ = e.try("scenario", "run", scenario, "--allow-host", "mail.test")
+	require.NotContains(t, out+said, "were refused")
+	require.EqualValues(t, 3, mail.calls.Load(), said)
+
+	e.commit("app/call.py", e.read("app/call.py")+"import os\nos.kill(os.getppid(), 9)\n")
+	_, said, code := e.try("scenario", "run", scenario)
+	require.NotZero(t, code)
+	require.Contains(t, said, "-> mail.test:"+mail.port(), "a start that fails names them too")
+	requireNoFence(t, e.name)
+}
+
+func TestAnExperimentSendsNoMailThroughTheRealProvider(t *testing.T) {
+	e := engineerWith(t, "mailer", "mailer")
+	mail := newMailProvider(e)
+	e.commit("lab.yaml", e.read("lab.yaml")+`experiments:
+  - {name: hang, label: db hangs, steps: [{inject: [pause, db]}], window: 2s, figure: errors, value: failed}
+`)
+	e.commit("app/web.py", strings.Replace(e.read("app/web.py"), `502, b"no database"`, `200, b"please try later"`, 1))
+
+	out, said, _ := e.try("experiment", e.dir, "--before", "HEAD~1")
+	require.Regexp(t, `web -> mail\.example\.org:`+mail.port()+` \(tcp\), \d+ times`, out, said)
+	require.Zero(t, mail.calls.Load())
+	requireNoFence(t, e.name)
 }
 
 func indexOfService(state engine.State, service string) int {

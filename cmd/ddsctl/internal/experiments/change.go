@@ -9,9 +9,11 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/revision"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/egress"
 	"github.com/ddsctl/ddsctl/internal/judge/rounds"
 	"github.com/ddsctl/ddsctl/internal/sandbox"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/origin"
 )
 
 // change is an experiment that compares a project's working tree with a revision.
@@ -64,6 +66,9 @@ func runChange(ctx context.Context, ws *workspace.Workspace, o Options, after *l
 // run gives each side a sandbox of its own.
 func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err error) {
 	err = ws.InSandbox(ctx, func(first *workspace.Workspace) error {
+		if err := first.Sandbox.Declare(origin.AllowedHosts(c.after)); err != nil {
+			return err
+		}
 		before, err := checkOut(ctx, first, c.Options, c.commit, c.after)
 		if err != nil {
 			return err
@@ -77,7 +82,8 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 			control := &sideCopy{change: c, ws: first, ref: before.ref, label: c.control()}
 			own := &sideCopy{change: c, ws: second, ref: c.Ref, label: workingTree}
 			r, err = c.compare(ctx, newSeries(c.Plan, ws.Progress, control, own))
-			return err
+			r.refused = egress.Sum(control.refused(ctx), own.refused(ctx))
+			return r.refused.Explain(err)
 		})
 	})
 	return r, err

@@ -10,6 +10,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/trials"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/internal/egress"
 	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/internal/judge/rounds"
 	"github.com/ddsctl/ddsctl/labs"
@@ -24,6 +25,9 @@ type sideCopy struct {
 	ws         *workspace.Workspace
 	ref, label string
 	up         *workspace.Ensured // nil until it has started
+
+	isUp         bool
+	refusedSoFar egress.Refusals // of the copies that it has replaced
 }
 
 func (s *sideCopy) name() string { return s.label }
@@ -41,6 +45,7 @@ func (s *sideCopy) start(ctx context.Context) (err error) {
 		s.ws.Say("starting a copy of %s", s.label)
 	} else {
 		s.ws.Say("starting %s again, because it has not recovered", s.label)
+		s.refusedSoFar, s.isUp = s.refused(ctx), false
 		if err := s.up.Cleanup(ctx); err != nil {
 			return err
 		}
@@ -50,7 +55,16 @@ func (s *sideCopy) start(ctx context.Context) (err error) {
 	if s.up, err = s.ws.Ensure(ctx, request); err != nil {
 		return notStarted(ctx, s.ws, s.up, s.label, err)
 	}
+	s.isUp = true
 	return nil
+}
+
+// refused returns the side's refused connections. Those of a start that has failed are in its error instead.
+func (s *sideCopy) refused(ctx context.Context) egress.Refusals {
+	if !s.isUp {
+		return s.refusedSoFar
+	}
+	return egress.Sum(s.refusedSoFar, s.ws.Refused(ctx, s.up.Lab.Name))
 }
 
 func (s *sideCopy) measureHealthy(ctx context.Context, tell func(string)) (rounds.Round, error) {

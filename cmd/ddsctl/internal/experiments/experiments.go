@@ -121,6 +121,12 @@ func runDeclared(ctx context.Context, ws *workspace.Workspace, o Options, lab *l
 		for _, table := range tables {
 			results = append(results, resultOf(table))
 		}
+
+		refused := ws.Refused(ctx, up.Lab.Name)
+		if len(results) == 0 {
+			return refused.Explain(err)
+		}
+		results[0].refused = refused // all experiments have used this copy
 		return err
 	})
 	return results, err

@@ -30,6 +30,10 @@ func (r report) markdown() string {
 		}
 	}
 
+	if len(r.Refused) > 0 {
+		blocks = append(blocks, "### Refused connections", codeBlock(strings.Split(r.Refused.String(), "\n")...))
+	}
+
 	blocks = slices.DeleteFunc(blocks, func(block string) bool { return block == "" })
 	return strings.Join(blocks, "\n\n") + "\n"
 }

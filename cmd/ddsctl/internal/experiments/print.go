@@ -25,6 +25,9 @@ func (r report) print(con *console.Console, format string) error {
 		for _, e := range r.Experiments {
 			e.tell(con)
 		}
+		if len(r.Refused) > 0 {
+			con.Tell("\n%s", r.Refused)
+		}
 		return nil
 	case "markdown":
 		_, err := fmt.Fprint(con.Stdout, r.markdown())
@@ -75,6 +78,7 @@ func (r report) asRuns() (runs []record.Record) {
 	share := time.Duration(r.Seconds * float64(time.Second) / float64(len(r.Experiments)))
 	for _, e := range r.Experiments {
 		run := record.Record{Scenario: e.Name, Lab: r.Lab, Start: r.Start, End: r.Start.Add(share)}
+		run.Refused = e.refused
 		if len(e.Designs) == 0 {
 			run.Error = e.Problem
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/draw/card"
+	"github.com/ddsctl/ddsctl/internal/egress"
 	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -19,6 +20,8 @@ type report struct {
 	Start       time.Time      `json:"start"`
 	Seconds     float64        `json:"seconds"`
 	Experiments []result       `json:"experiments"`
+	// Refused are the connections to the outside that the private copies have tried to open.
+	Refused egress.Refusals `json:"refused_connections,omitempty"`
 }
 
 // result is the table of one experiment.
@@ -47,7 +50,8 @@ type result struct {
 	heading         string
 	priceHeading    string
 	unmeasuredPrice string
-	drawn           card.Table // with a row for each design
+	refused         egress.Refusals // see report.Refused
+	drawn           card.Table      // with a row for each design
 }
 
 // design is one row of a table.
@@ -174,6 +178,7 @@ func (r *report) conclude() {
 		}
 		r.Experiments[i].Verdict = worst(own)
 		all = append(all, worst(own))
+		r.Refused = egress.Sum(r.Refused, e.refused)
 	}
 
 	r.Verdict, r.Seconds = worst(all), time.Since(r.Start).Round(time.Millisecond).Seconds()

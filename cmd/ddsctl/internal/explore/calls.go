@@ -118,11 +118,12 @@ func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.
 	result, err := sweep.Run(ctx, lab, options)
 	closeProgress()
 	result.Project = o.sandbox.Original(result.Project)
+	result.Refused = o.refused()
 	if o.stays {
 		err = errors.Join(err, o.stopTarget(ctx, lab))
 	}
 	if len(result.Outcomes)+len(result.Untried) == 0 && err != nil {
-		return err
+		return result.Refused.Explain(err)
 	}
 	err = errors.Join(err, reportSweep(con, o, lab.Definition, result, recreate != nil), ctx.Err())
 	if err != nil || o.Compare == "" {
@@ -204,6 +205,7 @@ func reportSweep(con *console.Console, o Options, definition *labs.Lab, r sweep.
 	if o.JUnit || con.Format != output.Table {
 		con.Say("\n%s", summaryText(r))
 	}
+	tellRefused(con, o, r.Refused)
 	tellAdvice(con, r, recreates)
 	if o.stays && len(r.Broken) > 0 {
 		con.Say("\n%s keeps what the faults have done, so this does not hold: %s", r.Project, sweep.Quoted(r.Broken))

@@ -24,6 +24,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/internal/egress"
 	"github.com/ddsctl/ddsctl/internal/sandbox"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -61,6 +62,8 @@ type Options struct {
 	sandbox  sandbox.Sandbox // of a private copy, whose results have the name of its original
 	traffic  []workload.Spec
 	target   workload.Spec // for Target
+	// readRefused returns the refused connections of a real lab. It is nil for a model.
+	readRefused func() egress.Refusals
 	// noTraffic is the reason why a dry run is all that is possible, or nil.
 	noTraffic error
 	// earlierSweep is the result in Compare, for Calls, or nil.
@@ -141,6 +144,8 @@ func exploreLab(
 	o.Hide = func(text string) string { return workload.Hide(text, o.traffic...) }
 	o.describe(up.Lab, lab.Definition)
 	o.stays = o.Keep || !up.Started()
+	var earlier egress.Refusals // of the copies that a sweep has replaced
+	o.readRefused = func() egress.Refusals { return egress.Sum(earlier, ws.Refused(ctx, up.Lab.Name)) }
 	if !o.Calls {
 		return tryFaults(ctx, ws.Console, o, lab, lab.Definition, before)
 	}
@@ -148,6 +153,7 @@ func exploreLab(
 		return sweepCalls(ctx, ws.Console, o, lab, nil)
 	}
 	return sweepCalls(ctx, ws.Console, o, lab, func(ctx context.Context) (*live.Lab, error) {
+		earlier = o.refused()
 		if err := errors.Join(lab.Close(), up.Cleanup(ctx)); err != nil {
 			return nil, err
 		}
@@ -159,6 +165,14 @@ func exploreLab(
 		lab = cmp.Or(again, lab)
 		return again, err
 	})
+}
+
+// refused returns the connections to the outside that the lab has been refused so far.
+func (o Options) refused() egress.Refusals {
+	if o.readRefused == nil {
+		return nil
+	}
+	return o.readRefused()
 }
 
 // use notes the traffic of the exploration. A dry run needs none.
@@ -224,7 +238,7 @@ func tryFaults(
 	}
 	seen, err := explore.Look(ctx, lab, trafficTimeout)
 	if err != nil {
-		return err
+		return o.refused().Explain(err)
 	}
 	if o.noTraffic != nil {
 		seen = setup.AsIfUsed(seen)
@@ -247,8 +261,9 @@ func tryFaults(
 	o.Progress = func(e explore.Event) { showTrial(progress, e) }
 	result, err := explore.Run(ctx, lab, trials, o.Options)
 	progress.Close()
+	result.Refused = o.refused()
 	if err != nil {
-		return err
+		return result.Refused.Explain(err)
 	}
 	result.Project = o.sandbox.Original(result.Project)
 	result.Healthy.Project = result.Project
@@ -269,6 +284,7 @@ func tryFaults(
 	default:
 		err = tellExplored(con, result)
 	}
+	tellRefused(con, o, result.Refused)
 	tellLimits(con, result, o.Restart)
 	if err = errors.Join(err, saveExplored(con, o, definition, result), ctx.Err()); err != nil || o.Compare == "" {
 		return err

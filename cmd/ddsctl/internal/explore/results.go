@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
+	"github.com/ddsctl/ddsctl/internal/egress"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 )
 
@@ -123,6 +124,17 @@ func tellFindings(con *console.Console, project string, findings []explore.Findi
 		for _, line := range f.Logs {
 			con.Tell("    %s", con.Paint(line.Node+" | "+line.Text, colors[explore.Unknown]))
 		}
+	}
+}
+
+// tellRefused prints the refused connections below a table, or else beside a format for programs.
+func tellRefused(con *console.Console, o Options, refused egress.Refusals) {
+	switch {
+	case len(refused) == 0:
+	case o.JUnit || con.Format != output.Table:
+		con.Say("\n%s", refused)
+	default:
+		con.Tell("\n%s", refused)
 	}
 }
 

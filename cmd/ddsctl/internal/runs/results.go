@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/internal/egress"
 	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
@@ -76,6 +77,7 @@ type runResult struct {
 	Histories    []record.History `json:"histories"`
 	Folder       string           `json:"folder"`
 	Unrecovered  string           `json:"unrecovered,omitempty"`
+	Refused      egress.Refusals  `json:"refused_connections,omitempty"`
 }
 
 func (r *scenarioRuns) results() []runResult {
@@ -84,7 +86,7 @@ func (r *scenarioRuns) results() []runResult {
 		all = append(all, runResult{run.Scenario, run.Title, run.Lab, run.Variant, run.Seed, run.Verdict, run.Interrupted, run.Error, run.Start,
 			run.Duration().Seconds(), append([]record.Step{}, run.Steps...), append([]record.Fault{}, run.Faults...),
 			append([]expect.Result{}, run.Expectations...), append([]record.History{}, run.Histories...),
-			r.folders[i].Path, run.Unrecovered})
+			r.folders[i].Path, run.Unrecovered, run.Refused})
 	}
 	return all
 }
@@ -130,6 +132,9 @@ func (r *scenarioRuns) table() {
 		}
 		if run.Unrecovered != "" {
 			ws.Tell("  warning: %s", run.Unrecovered)
+		}
+		for line := range strings.Lines(run.Refused.String()) {
+			ws.Tell("  %s", strings.TrimSuffix(line, "\n"))
 		}
 		if warning := load.Of(run.Snapshots).Warning(); warning != "" {
 			ws.Tell("  %s", warning)

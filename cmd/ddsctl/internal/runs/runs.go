@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/internal/egress"
 	"github.com/ddsctl/ddsctl/internal/judge/curve"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/origin"
@@ -78,6 +79,7 @@ type scenarioRuns struct {
 	started *workspace.Ensured // the lab, if it was started for the runs
 	project *ownProject        // the user's own project, if it existed before the runs
 	traffic []workload.Spec    // of the last run
+	refused egress.Refusals    // until the end of the last run
 	records []record.Record
 	folders []store.Folder
 }
@@ -131,8 +133,10 @@ func (r *scenarioRuns) one(ctx context.Context, entry script.Compare, earlier []
 		r.ws.Warn(err.Error())
 	}
 	r.scaleBack(ctx, lab)
+	refused := r.ws.Refused(ctx, lab.Project)
+	run.Refused, r.refused = refused.Since(r.refused), refused
 	if err != nil {
-		return fmt.Errorf("scenario %s: %w", r.found.Name, err)
+		return run.Refused.Explain(fmt.Errorf("scenario %s: %w", r.found.Name, err))
 	}
 	run.Command, run.Script = r.command(run.Seed), string(r.found.Text)
 	run.SetTraffic(r.traffic)

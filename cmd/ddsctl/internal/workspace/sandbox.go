@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/egress"
 	"github.com/ddsctl/ddsctl/internal/sandbox"
 	"github.com/ddsctl/ddsctl/scenarios/copies"
 )
@@ -33,7 +34,23 @@ func (ws *Workspace) InSandbox(ctx context.Context, use func(*Workspace) error) 
 		err = errors.Join(err, owner.End(ctx, console.Steps(progress)))
 	}()
 
+	if err := owner.Sandbox.Allow(ws.AllowHosts); err != nil {
+		return err
+	}
 	return use(ws.within(owner.Sandbox))
+}
+
+// Refused returns the connections to the outside that a private copy has been refused, even if ctx has ended. If they
+// cannot be read, it prints a warning.
+func (ws *Workspace) Refused(ctx context.Context, name string) egress.Refusals {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
+	defer cancel()
+
+	refused, err := ws.Launcher().Refused(ctx, name)
+	if err != nil {
+		ws.Warn(err.Error())
+	}
+	return refused
 }
 
 // within returns a workspace that only sees the copies of a sandbox.

@@ -29,6 +29,9 @@ type Workspace struct {
 	// Named is the value of --lab. Unlike the default lab, it must be running, and no argument names a lab then.
 	Named string
 
+	// AllowHosts are the values of --allow-host, which InSandbox gives to its copies.
+	AllowHosts []string
+
 	// Adjusted is shared by the workspaces of a screen.
 	Adjusted *Adjusted
 

@@ -57,6 +57,7 @@ The exit code is 0 if each design has done what it should, 4 if one has not, and
 	_ = cmd.RegisterFlagCompletionFunc("output",
 		cobra.FixedCompletions(experiments.Formats, cobra.ShellCompDirectiveNoFileComp))
 	command.TrustFlag(cmd, &o.Trust)
+	command.AllowHostFlag(cmd, ws)
 	command.LabArgument(cmd)
 	return cmd
 }

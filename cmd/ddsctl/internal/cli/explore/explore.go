@@ -85,6 +85,7 @@ as a lost job.` + command.WhichTest,
 	flags.BoolVar(&o.DryRun, "dry-run", false, "only print which faults would be tried, and how long that takes")
 	flags.BoolVar(&o.Keep, "keep", false, "keep the lab running if this command started it")
 	command.TrustFlag(cmd, &o.Source.Trust)
+	command.AllowHostFlag(cmd, ws)
 	flags.StringVar(&o.HTML, "html", "", "also write an HTML report to this file")
 	flags.StringVar(&o.Save, "save", "", "folder for scenarios that reproduce the faults, with their traffic")
 	flags.StringVar(&o.Compare, "compare", "",

@@ -64,6 +64,7 @@ The exit code is 4 if something fails or could not be tested.`,
 		},
 	}
 	command.TrustFlag(cmd, &options.Trusted)
+	command.AllowHostFlag(cmd, ws)
 	cmd.Flags().StringSliceVar(&options.Only, "only", nil,
 		"test only these `parts`: lesson, walkthrough, experiments, incidents, program, saboteurs, "+
 			"an exercise's ID, experiment-NAME, or case-SEED")

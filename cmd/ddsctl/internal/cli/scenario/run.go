@@ -40,6 +40,7 @@ could not be evaluated.`,
 	flags.BoolVar(&o.Keep, "keep", false, "keep the lab running if this command started it")
 	flags.StringVar(&o.Out, "out", "", "folder to save the runs in (default: ddsctl/runs below XDG_STATE_HOME)")
 	command.TrustFlag(cmd, &o.Trust)
+	command.AllowHostFlag(cmd, ws)
 	flags.StringVarP(&o.Format, "output", "o", o.Format, "output format: table, json or junit")
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(runs.ResultFormats, cobra.ShellCompDirectiveNoFileComp))
 	command.LabFlag(cmd, ws)

@@ -78,6 +78,7 @@ a private copy is started, and removed afterwards unless you use --keep.`,
 	flags.BoolVar(&o.Keep, "keep", false, "keep the lab running if this command started it")
 	flags.StringVar(&o.Out, "out", "", "file to write the model to")
 	command.TrustFlag(cmd, &o.Trust)
+	command.AllowHostFlag(cmd, ws)
 	command.LabFlag(cmd, ws)
 	cmd.Flags().Lookup("lab").Usage = "use this running lab, and never start one (--name starts it if necessary)"
 	return cmd

@@ -14,7 +14,7 @@ import (
 // asRun returns an exploration as a run without expectations, for JUnit.
 func asRun(r explore.Result) record.Record {
 	end := r.Start.Add(time.Duration(r.Seconds * float64(time.Second)))
-	return record.Record{Scenario: "explore", Lab: r.Lab, Start: r.Start, End: end}
+	return record.Record{Scenario: "explore", Lab: r.Lab, Start: r.Start, End: end, Refused: r.Refused}
 }
 
 // weakPointOf returns the weak point that a trial has shown, and its evidence. They are "" if there is none.
@@ -79,7 +79,7 @@ func ChangeCases(r explore.Result, c explore.Comparison) record.Record {
 // sweepAsRun is like asRun for a sweep of calls.
 func sweepAsRun(r sweep.Result) record.Record {
 	end := r.Start.Add(time.Duration(r.Seconds * float64(time.Second)))
-	return record.Record{Scenario: "explore --calls", Lab: r.Lab, Start: r.Start, End: end}
+	return record.Record{Scenario: "explore --calls", Lab: r.Lab, Start: r.Start, End: end, Refused: r.Refused}
 }
 
 // ComparedTryCases returns a run that passes exactly if a comparison does. It has an expectation for each change that

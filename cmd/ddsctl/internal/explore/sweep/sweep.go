@@ -17,6 +17,7 @@ import (
 	"iter"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/egress"
 	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -131,6 +132,8 @@ type Result struct {
 	Broken       []string    `json:"broken,omitempty"`
 	// Stopped is the reason why Run ended early, or "". Running out of budget is none.
 	Stopped string `json:"stopped,omitempty"`
+	// Refused are the connections to the outside that the private copy has tried to open.
+	Refused egress.Refusals `json:"refused_connections,omitempty"`
 	// Down is what is wrong with the lab at the end, or "" if no action is known to be broken.
 	Down string `json:"down,omitempty"`
 	// Restarted are the services that were restarted, because a fault had left the lab broken.
