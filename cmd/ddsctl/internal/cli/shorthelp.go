@@ -22,7 +22,7 @@ var rareFlags = map[string]string{
 	"ddsctl class serve": "plain new-tokens rate-student rate-address " +
 		"etcd-endpoints etcd-prefix etcd-user etcd-cacert etcd-cert etcd-key",
 	"ddsctl dash":                 "after ascii interval size speed still",
-	"ddsctl explore":              "skip hold recovery restart keep compare fail-if-worse model seed",
+	"ddsctl explore":              "skip hold recovery restart keep allow-host compare fail-if-worse model seed",
 	"ddsctl fault inject":         "link random share seed distribution checksum burst connections after port network",
 	"ddsctl fault inject request": "body then retry-after",
 	"ddsctl implement":            "compare search seed",
