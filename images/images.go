@@ -15,6 +15,8 @@ import (
 	"io/fs"
 	"slices"
 	"strings"
+
+	"github.com/distribution/reference"
 )
 
 //go:embed */Dockerfile */README.md */files */fetch.txt */shared.txt
@@ -34,13 +36,24 @@ const Node = "node"
 func FS() fs.FS { return folders }
 
 // Own returns the name of ddsctl's own image that a reference refers to, and reports whether there is one:
-// "ddsctl/redis" and "ddsctl/redis:latest" both give "redis".
+// "ddsctl/redis", "ddsctl/redis:latest" and "docker.io/ddsctl/redis" all give "redis". Whoever owns such a name on
+// Docker Hub could run code in a lab, so it must never be pulled.
 func Own(ref string) (name string, ok bool) {
+	if named, err := reference.ParseNormalizedNamed(ref); err == nil {
+		ref = reference.FamiliarString(named)
+	}
+
 	name, ok = strings.CutPrefix(ref, Prefix)
 	if !ok {
 		return "", false
 	}
 	return strings.TrimSuffix(name, ":latest"), true
+}
+
+// IsOwn reports whether a reference refers to one of ddsctl's own images.
+func IsOwn(ref string) bool {
+	_, own := Own(ref)
+	return own
 }
 
 // Names returns the names of all images that have a folder, sorted.

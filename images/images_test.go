@@ -156,7 +156,10 @@ func TestTheDocsLinkToEveryImage(t *testing.T) {
 }
 
 func TestOwnNames(t *testing.T) {
-	for ref, want := range map[string]string{"ddsctl/redis": "redis", "ddsctl/redis:latest": "redis", "ddsctl/node": "node"} {
+	for ref, want := range map[string]string{
+		"ddsctl/redis": "redis", "ddsctl/redis:latest": "redis", "ddsctl/node": "node",
+		"docker.io/ddsctl/redis": "redis", "index.docker.io/ddsctl/redis:latest": "redis",
+	} {
 		name, own := Own(ref)
 		require.True(t, own)
 		require.Equal(t, want, name)

@@ -33,10 +33,10 @@ type ownImages struct {
 
 // protect returns a service that pulls none of ddsctl's images.
 func (o *ownImages) protect(s types.ServiceConfig) types.ServiceConfig {
-	if image, own := kube.OwnImage(s.Image); own && s.PullPolicy != types.PullPolicyBuild {
+	if name, own := images.Own(s.Image); own && s.PullPolicy != types.PullPolicyBuild {
 		s.PullPolicy, s.PullRefreshAfter = types.PullPolicyNever, ""
 		if s.Build == nil {
-			o.run = append(o.run, image)
+			o.run = append(o.run, images.Prefix+name)
 		}
 	}
 	if s.Build != nil {
@@ -47,7 +47,7 @@ func (o *ownImages) protect(s types.ServiceConfig) types.ServiceConfig {
 
 func (o *ownImages) protectBuild(service string, build types.BuildConfig) *types.BuildConfig {
 	build.CacheFrom = slices.DeleteFunc(slices.Clone(build.CacheFrom), func(source string) bool {
-		return slices.ContainsFunc(supply.CacheImages([]string{source}), isOwn)
+		return slices.ContainsFunc(supply.CacheImages([]string{source}), images.IsOwn)
 	})
 
 	bases, err := basesOf(build)
@@ -56,15 +56,16 @@ func (o *ownImages) protectBuild(service string, build types.BuildConfig) *types
 	}
 	contexts := types.Mapping{}
 	for _, base := range bases {
-		if image, own := kube.OwnImage(base); own {
-			contexts[image] = imageContext + image
+		if name, own := images.Own(base); own {
+			contexts[images.Prefix+name] = imageContext + images.Prefix + name
 		}
 	}
 	maps.Copy(contexts, build.AdditionalContexts)
 
 	for name, source := range contexts {
 		ref, isImage := strings.CutPrefix(source, imageContext)
-		if image, own := kube.OwnImage(ref); isImage && own {
+		if base, own := images.Own(ref); isImage && own {
+			image := images.Prefix + base
 			contexts[name] = imageContext + localRegistry + image
 			o.bases = append(o.bases, image)
 			if build.Pull {
@@ -75,11 +76,6 @@ func (o *ownImages) protectBuild(service string, build types.BuildConfig) *types
 	}
 	build.AdditionalContexts = contexts
 	return &build
-}
-
-func isOwn(ref string) bool {
-	_, own := kube.OwnImage(ref)
-	return own
 }
 
 // platformFlag matches the flag of FROM that chooses a platform.

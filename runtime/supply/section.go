@@ -14,6 +14,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/internal/base/extension"
 	"github.com/ddsctl/ddsctl/internal/base/files/dockerignore"
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
@@ -62,8 +63,9 @@ func (c *call) specOf(r Request) (engine.BuildSpec, error) {
 	}
 	spec := engine.BuildSpec{Tag: r.Ref, Args: map[string]string{}, Target: b.Target, Network: b.Network,
 		NoCache: b.NoCache || r.Force, Labels: maps.Clone(map[string]string(b.Labels)), MoreTags: b.Tags, ExtraHosts: b.ExtraHosts.AsList(":"),
-		ShmSize: int64(b.ShmSize), Pull: b.Pull, Platform: r.Platform, Ulimits: b.Ulimits, CacheFrom: CacheImages(b.CacheFrom),
-		Contexts: map[string]fs.FS{}, Secrets: map[string][]byte{}, SSH: map[string]string{}}
+		ShmSize: int64(b.ShmSize), Pull: b.Pull, Platform: r.Platform, Ulimits: b.Ulimits,
+		CacheFrom: slices.DeleteFunc(CacheImages(b.CacheFrom), images.IsOwn),
+		Contexts:  map[string]fs.FS{}, Secrets: map[string][]byte{}, SSH: map[string]string{}}
 	if spec.Labels == nil {
 		spec.Labels = map[string]string{}
 	}
@@ -158,10 +160,10 @@ func contextOf(dir string, replacements map[string]string) (buildContext, error)
 
 // CacheImages returns the images in `cache_from`, which the engine can read. It leaves out other kinds of caches.
 func CacheImages(from []string) []string {
-	var images []string
+	var refs []string
 	for _, source := range from {
 		if !strings.Contains(source, "=") {
-			images = append(images, source)
+			refs = append(refs, source)
 			continue
 		}
 		fields := map[string]string{}
@@ -170,8 +172,8 @@ func CacheImages(from []string) []string {
 			fields[name] = value
 		}
 		if fields["type"] == "registry" && fields["ref"] != "" {
-			images = append(images, fields["ref"])
+			refs = append(refs, fields["ref"])
 		}
 	}
-	return images
+	return refs
 }

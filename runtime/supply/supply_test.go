@@ -119,10 +119,13 @@ func TestABuildNeverAsksARegistryForOwnImages(t *testing.T) {
 		if spec.Pull {
 			return errors.New("the builder would pull every image")
 		}
+		if len(spec.CacheFrom) > 0 {
+			return errors.New("the builder would take layers from a registry")
+		}
 		return nil
 	}
 	r := supply.Request{Ref: "app", Unnamed: true, Build: folderWith(t, "FROM busybox\nRUN --mount=from=ddsctl/redis,target=/r true\n")}
-	r.Build.Pull = true
+	r.Build.Pull, r.Build.CacheFrom = true, []string{"docker.io/ddsctl/redis"}
 	_, err := b.ensure(t.Context(), r)
 	require.NoError(t, err)
 	require.Equal(t, []string{"build ddsctl/redis", "pull docker.io/library/busybox:latest", "build app"}, b.made())

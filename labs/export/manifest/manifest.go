@@ -16,6 +16,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/export/internal/yamltext"
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -126,7 +127,7 @@ func (w *writer) general() {
 func (w *writer) imageSteps() {
 	var own, others []string
 	for _, s := range w.lab.Project.Services {
-		if _, isOwn := kube.OwnImage(s.Image); isOwn {
+		if images.IsOwn(s.Image) {
 			own = append(own, s.Image)
 		} else if s.Build != nil || kube.PullPolicy(s.Image, s.PullPolicy) == kube.PullNever {
 			others = append(others, w.image(s))

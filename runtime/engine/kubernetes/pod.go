@@ -99,8 +99,8 @@ func translate(namespace, registry, key string, spec engine.ContainerSpec) made 
 }
 
 func imageName(registry, ref string) string {
-	if _, own := images.Own(ref); own && registry != "" {
-		return registry + "/" + ref
+	if images.IsOwn(ref) && registry != "" {
+		return registry + "/" + ref[strings.Index(ref, images.Prefix):]
 	}
 	return ref
 }
