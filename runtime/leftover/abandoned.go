@@ -17,10 +17,10 @@ import (
 // still be in use. interrupted means that the last process that changed the project was killed.
 //
 // A lab whose nodes were all stopped by a fault is still in use: its wire is running and can heal the fault. If only
-// volumes are left, they were kept by `lab down --keep-volumes` and contain the user's data. A user's own project
-// with volumes is never abandoned, because only `lab down` may delete them.
+// volumes are left, they contain the user's data, which is never removed. A user's own project with volumes is not
+// abandoned as long as it has nodes, even stopped ones.
 func (p Place) abandoned(s engine.State, interrupted bool) string {
-	if len(userdata.Having(userdata.Volumes(s), userdata.Exclusive)) > 0 {
+	if userdata.HasOwnNodes(s) && len(userdata.Volumes(s)) > 0 {
 		return ""
 	}
 

@@ -108,8 +108,9 @@ func TestAUsersDataIsNoLeftover(t *testing.T) {
 
 	found, err := g.place.Find(t.Context())
 	require.NoError(t, err)
-	require.Len(t, found.Labs, 1)
-	require.Len(t, found.Labs[0].Made.Volumes, 1)
+	require.Len(t, found.Labs, 2, "the network of kept, and the journal of shared")
+	require.Empty(t, found.Labs[0].Made.Volumes)
+	require.Len(t, found.Labs[1].Made.Volumes, 1)
 	require.NoError(t, g.place.Remove(t.Context(), found, nil))
 
 	claims, err := g.Claims(t.Context(), engine.Names{

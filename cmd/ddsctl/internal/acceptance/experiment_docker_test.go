@@ -303,7 +303,7 @@ new
 old
 `)), dir))
 	t.Cleanup(func() {
-		_ = u.command(context.Background(), "lab", "down", u.name).Run()
+		_ = u.command(context.Background(), "lab", "down", u.name, "-v").Run()
 		_ = u.client.RemoveImage(context.Background(), u.name+"-web")
 	})
 

@@ -148,7 +148,7 @@ func startApp(t *testing.T, app realApp) runningApp {
 		require.NoError(t, err, "%s\n%s", app.fetch, out)
 	}
 	site := runningApp{newUser(t, app.name), app, folder}
-	t.Cleanup(func() { _ = site.command(context.Background(), "lab", "down", site.name).Run() })
+	t.Cleanup(func() { _ = site.command(context.Background(), "lab", "down", site.name, "-v").Run() })
 	site.up()
 	return site
 }

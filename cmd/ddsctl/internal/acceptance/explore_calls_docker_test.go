@@ -128,7 +128,7 @@ func TestCallsOfATicketShopShowItsFiveFlaws(t *testing.T) {
 // requireFailures requires that a scenario fails ten times out of ten, and only in its check after the fault.
 func (s sweptProject) requireFailures(t *testing.T, file string) {
 	t.Helper()
-	t.Cleanup(func() { s.run(t, "lab", "down", s.project) })
+	t.Cleanup(func() { s.run(t, "lab", "down", s.project, "-v") })
 	s.run(t, "lab", "up", s.folder)
 	for n := 1; n <= 10; n++ {
 		run := s.play(t, file)

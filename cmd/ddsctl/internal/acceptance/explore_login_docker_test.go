@@ -25,7 +25,7 @@ func (s runningApp) checkDefaultTLS() {
 	require.Contains(s.t, blind.messages, "ssl_disabled=True")
 	require.Contains(s.t, blind.messages, "Nothing was found out")
 
-	s.run("lab", "down", s.name)
+	s.run("lab", "down", s.name, "-v")
 	require.NoError(s.t, os.WriteFile(filepath.Join(s.folder, ".env"), []byte("PLAIN=1\n"), 0o600))
 	s.up()
 	findings := s.sweep("--target", s.target(), "--only", "lose-response INSERT").Findings

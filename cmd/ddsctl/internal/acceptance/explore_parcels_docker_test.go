@@ -37,7 +37,7 @@ func parcelsInNode(t *testing.T) string {
 func TestPlantedFlawsOfParcelsInNodeDoNotShowWithoutAFault(t *testing.T) {
 	folder := parcelsInNode(t)
 	u := newUser(t, "parcels")
-	t.Cleanup(func() { _ = u.command(context.Background(), "lab", "down", u.name).Run() })
+	t.Cleanup(func() { _ = u.command(context.Background(), "lab", "down", u.name, "-v").Run() })
 	u.up(folder)
 	require.Eventually(t, func() bool { // the kiosk and Caddy have no health checks
 		out, _ := u.run("lab", "logs", u.name, "kiosk")

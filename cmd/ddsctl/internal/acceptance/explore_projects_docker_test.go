@@ -19,7 +19,7 @@ import (
 func runningProject(t *testing.T, name string) sweptProject {
 	t.Helper()
 	s := newSweptProject(t, "calls/"+name, name)
-	t.Cleanup(func() { s.run(t, "lab", "down", s.project) })
+	t.Cleanup(func() { s.run(t, "lab", "down", s.project, "-v") })
 	s.run(t, "lab", "up", s.folder)
 	return s
 }

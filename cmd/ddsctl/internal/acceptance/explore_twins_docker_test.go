@@ -59,7 +59,7 @@ func newTwins(t *testing.T, project string) twins {
 func twinsOf(t *testing.T, s sweptProject, service, fetch string) twins {
 	t.Helper()
 	s.fetchLibraries(t, fetch)
-	t.Cleanup(func() { s.run(t, "lab", "down", s.project) })
+	t.Cleanup(func() { s.run(t, "lab", "down", s.project, "-v") })
 
 	lab, err := os.ReadFile(filepath.Join(s.folder, "lab.yaml"))
 	require.NoError(t, err)
