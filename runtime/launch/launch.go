@@ -15,6 +15,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/compose-spec/compose-go/v2/types"
 	"golang.org/x/sync/errgroup"
 
 	"github.com/ddsctl/ddsctl/images"
@@ -38,6 +39,7 @@ type Engine interface {
 // imageSource provides the images for the containers.
 type imageSource interface {
 	Hold(ctx context.Context) (release func(), err error)
+	AvoidForeign(ctx context.Context, project *types.Project) error
 	Ensure(ctx context.Context, requests []supply.Request, progress func(engine.ImageProgress)) (map[string]string, error)
 	Reference(ref string) (string, error)
 	Prune(ctx context.Context) (removed int, err error)
@@ -217,6 +219,9 @@ func (l *Launcher) prepare(ctx context.Context, spec plan.Spec, options UpOption
 		for name, service := range project.Services { // a cluster builds nothing, and pulls the user's names
 			project.Services[name] = extension.WithOwnTag(service, "")
 		}
+	}
+	if err := l.supply.AvoidForeign(ctx, spec.Project); err != nil {
+		return spec, nil, err
 	}
 	requests := supply.Requests(spec.Project) // names the images that have no name yet
 	node := []supply.Request{{Ref: images.Prefix + images.Node}}
