@@ -70,8 +70,53 @@ Labs from a class:
 Substituted images:
   - TestOwnImagesAreNeverAskedOfARegistry
   - TestABuildNeverAsksARegistryForOwnImages
+  - TestNoPodPullsAnImageOfDdsctlFromDockerHub
+  - TestAComposeExportPullsNoImageOfDdsctl
   - TestWhatIsFetchedIsPinned
   - TestAFileThatIsNotTheOneMeantIsRefusedAndNotKept
+
+Your volumes:
+  - TestLabDownKeepsAUsersOrdersIfItCannotAsk
+  - TestLabDownAsksBeforeItDeletesAUsersVolumes
+  - TestAUsersVolumesSurviveUntilTheirDeletionIsRequested
+  - TestLabDownRemovesNoLabThatItHasNotNamed
+
+Your images:
+  - TestOnlyImagesThatDdsctlHasBuiltAreReplacedOrRemoved
+  - TestBothBuildersTellDdsctlsImagesFromDerivedOnes
+  - TestPruneLeavesDerivedImagesWithoutAName
+  - TestAnImportTakesNamesOnlyFromDdsctlsImages
+
+Private copies:
+  - TestATestOfAProjectThatIsNotRunningGetsACopyOfItsData
+  - TestTheCopyOfAKilledCommandStopsItsTrafficAndIsRemoved
+  - TestALabelCannotHaveAnotherFolderRemoved
+
+Calls to the outside:
+  - TestACopyStaysClosedFromItsFirstNodeToItsRemoval
+  - TestAFenceRefusesAndCountsWhatLeavesAndNothingElse
+  - TestAnExperimentSendsNoMailThroughTheRealProvider
+  - TestACopyThatCannotBeClosedOnlyStartsIfEverythingIsAllowed
+  - TestAFenceIsOnlySweptIfItsCopyHasGone
+
+Secrets in reports:
+  - TestTheFilterHidesAProjectsSecretsAndNothingElse
+  - TestLogsAndCommandsHaveNoSecretThatAContainerHasGot
+  - TestNoFormatQuotesAResponseAndAPrivateFileDoes
+  - TestNothingThatExploreWritesHasTheProjectsPassword
+  - TestAnExperimentDescribesAResponseAndDoesNotQuoteIt
+
+Clusters:
+  - TestOnlyALocalClusterNeedsNoName
+  - TestATunnelToHostedMachinesIsNotLocal
+  - TestOnlyAPortOnAllAddressesIsPublic
+  - TestEveryLabOfTheCatalogueIsValidAndKeepsItsRestrictions
+  - TestRestrictionsThatKubernetesLacksAreReported
+
+Labs that are not assigned:
+  - TestALabIsWithheldUntilOneOfItsPartsIsAssigned
+  - TestAClassFileHasOnlyTheLabsThatAreAssigned
+  - TestAStudentLearnsNothingOfALabUntilItIsAssigned
 
 Tokens:
   - TestNobodyReachesAnothersRecord
