@@ -1,7 +1,6 @@
 package explore
 
 import (
-	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -69,9 +68,6 @@ func TestTheNodesThatReceiveRequestsAndStopCallingAreBlamed(t *testing.T) {
 	require.Equal(t, apis, f.Nodes)
 	require.Equal(t, []LogLine{{"api-1", "InterfaceError: postgresql://shop:xxxxx@db is closed"}}, f.Logs)
 	require.Equal(t, "ddsctl lab restart shop api-1 api-2 nginx", r.Repair)
-
-	r = (&application{noReconnect: true}).explore(t, Options{Hide: strings.NewReplacer("shop", "${USER}").Replace}, "kill db")
-	require.Contains(t, r.Findings[0].Logs[0].Text, "${USER}")
 }
 
 func TestTheLastNodeThatWaitsIsNamed(t *testing.T) {

@@ -51,8 +51,6 @@ type Options struct {
 	Repair func(nodes []string) string
 	// Invariants must hold after each recovery. One that is broken in the healthy lab must not get worse.
 	Invariants []format.Invariant
-	// Hide removes secrets from log lines and from the output of commands. It may be nil.
-	Hide func(text string) string
 	// Once reports weak points without repeating their faults. Those of a simulation are never repeated.
 	Once bool
 	// Progress is called before and after each trial. It may be nil.
@@ -78,9 +76,6 @@ func (o Options) withDefaults() Options {
 	set(&o.Rest, DefaultRest)
 	set(&o.Hold, DefaultHold)
 	set(&o.Recovery, DefaultRecovery)
-	if o.Hide == nil {
-		o.Hide = func(text string) string { return text }
-	}
 	if o.Progress == nil {
 		o.Progress = func(Event) {}
 	}

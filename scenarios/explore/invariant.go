@@ -11,7 +11,7 @@ import (
 // invariants returns the lab for measuring its invariants.
 func (e *explorer) invariants() invariant.Lab {
 	nodes, _ := e.lab.(check.Nodes)
-	return invariant.Lab{Seen: e.watcher, Nodes: nodes, Hide: e.options.Hide, DefaultWithin: e.options.Recovery}
+	return invariant.Lab{Seen: e.watcher, Nodes: nodes, DefaultWithin: e.options.Recovery}
 }
 
 // requireInvariants returns an error unless all invariants can be measured, and notes those that are broken.

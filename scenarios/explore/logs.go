@@ -95,7 +95,7 @@ func (e *explorer) newLogs(ctx context.Context, o Outcome, begin time.Time) []Lo
 		line := telling(lines, func(kind string) bool { return e.logged[node.Service+kind] })
 		if kind := variable.ReplaceAllString(line, "0"); line != "" && !shown[kind] {
 			shown[kind] = true
-			all = append(all, LogLine{Node: name, Text: printable.Line(e.options.Hide(line))})
+			all = append(all, LogLine{Node: name, Text: printable.Line(line)})
 		}
 		if len(all) == maxLogLines {
 			break

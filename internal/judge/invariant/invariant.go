@@ -55,8 +55,6 @@ func (r Reading) Since(before Reading) string {
 type Lab struct {
 	Seen  *observe.Buffer
 	Nodes check.Nodes // nil if the lab cannot run commands
-	// Hide removes secrets from the output of commands.
-	Hide func(text string) string
 	// DefaultWithin is how long an invariant without the key within may take to come true.
 	DefaultWithin time.Duration
 }
@@ -90,16 +88,16 @@ func (l Lab) judgeCommand(c format.Command, out check.Output) Reading {
 		}
 		return counted
 	}
-	// Secrets are hidden in the whole line, before it is shortened.
+
 	first, _, _ := strings.Cut(out.Text, "\n")
-	measured := cmp.Or(printable.Line(l.Hide(first)), "no output")
+	measured := cmp.Or(printable.Line(first), "no output")
 	switch {
 	case r.Verdict == expect.Unknown:
 		return Reading{Err: errors.New(r.Why)}
 	case r.Verdict == expect.Holds:
 		return Reading{Measured: measured}
 	case out.Err != nil:
-		measured = printable.Line(l.Hide(r.Why))
+		measured = printable.Line(r.Why)
 	case out.Exit != c.Exit:
 		measured = fmt.Sprintf("exit code %d: %s", out.Exit, measured)
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"math"
-	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -28,11 +27,11 @@ var (
 	noEngine = reply{Err: errors.New("the engine is gone")}
 )
 
-// labWith returns a lab whose commands give these replies, and which has the secret hunter2.
+// labWith returns a lab whose commands give these replies.
 func labWith(replies ...reply) Lab {
 	return Lab{
 		Seen: observe.New(observe.RealTime{}), Nodes: &labtest.Nodes{Replies: replies},
-		Hide: strings.NewReplacer("hunter2", "***").Replace, DefaultWithin: 5 * time.Second,
+		DefaultWithin: 5 * time.Second,
 	}
 }
 
@@ -48,10 +47,10 @@ func TestACommandBecomesAReading(t *testing.T) {
 		"in range":     {noLoss, reply{Output: "1"}, Reading{Counted: true, Number: 1, Measured: "1"}},
 		"out of range": {noLoss, reply{Output: "7"}, Reading{Counted: true, Number: 7, Excess: 5, Measured: "7"}},
 		"no number":    {noLoss, reply{Output: "many"}, Reading{Excess: endless, Measured: "many"}},
-		"a match":      {saysOK, reply{Output: "ok hunter2\nmore"}, Reading{Measured: "ok ***"}},
+		"a match":      {saysOK, reply{Output: "ok password=hunter2\nmore"}, Reading{Measured: "ok password=xxxxx"}},
 		"silence":      {saysOK, reply{}, Reading{Excess: endless, Measured: "no output"}},
-		"an exit code": {saysOK, reply{Output: "hunter2", Exit: 2},
-			Reading{Excess: endless, Measured: "exit code 2: ***"}},
+		"an exit code": {saysOK, reply{Output: "password=hunter2", Exit: 2},
+			Reading{Excess: endless, Measured: "exit code 2: password=xxxxx"}},
 		"a dead node": {saysOK, reply{Err: engine.ErrConflict},
 			Reading{Excess: endless, Measured: engine.ErrConflict.Error()}},
 		"no engine": {saysOK, noEngine, Reading{Err: noEngine.Err}},

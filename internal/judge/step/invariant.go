@@ -13,7 +13,7 @@ import (
 // checkInvariant carries out a step with the key invariant. The first one with its text takes the baseline, and later
 // ones are judged against that, so that what earlier runs have broken does not count.
 func (r *Runner) checkInvariant(ctx context.Context, s Step) Outcome {
-	lab := invariant.Lab{Seen: r.Seen, Nodes: r.Lab, Hide: func(text string) string { return text }}
+	lab := invariant.Lab{Seen: r.Seen, Nodes: r.Lab}
 	i := format.Invariant{Name: s.Invariant, Command: (*format.Command)(s.Run)}
 	if s.When == "" { // otherwise, within is the timeout of the condition
 		i.Within = s.Within

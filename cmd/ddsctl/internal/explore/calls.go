@@ -73,7 +73,7 @@ func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.
 	var planned sweep.Result
 	options := sweep.Options{
 		Actions: sweep.ActionsOf(o.traffic), Invariants: o.Invariants, Recovery: o.Recovery, Budget: o.Budget,
-		Hold: max(o.Hold, time.Millisecond), Hide: o.Hide, Others: others, Spares: sweep.Sparing(o.Skip),
+		Hold: max(o.Hold, time.Millisecond), Others: others, Spares: sweep.Sparing(o.Skip),
 		Earlier: o.earlierSweep,
 		Restarting: func(services []string) {
 			const text = "restarting %s, to reset connections and in-memory caches (--skip 'kill-*' leaves that out)"

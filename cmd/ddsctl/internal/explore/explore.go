@@ -141,7 +141,6 @@ func exploreLab(
 		return err
 	}
 	o.attached, o.sandbox = up.Lab.Attached(), ws.Sandbox
-	o.Hide = func(text string) string { return workload.Hide(text, o.traffic...) }
 	o.describe(up.Lab, lab.Definition)
 	o.stays = o.Keep || !up.Started()
 	var earlier egress.Refusals // of the copies that a sweep has replaced

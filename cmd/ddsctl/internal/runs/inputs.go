@@ -10,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/overwrite"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/attached"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -70,10 +71,15 @@ func (r *scenarioRuns) bindAttached(ctx context.Context, project workspace.Lab) 
 }
 
 // hideSecrets masks the secrets in the texts of a run that come from the scenario's file or from its commands.
-func hideSecrets(run *record.Record, traffic []workload.Spec) {
-	run.Script, run.Error = workload.Hide(run.Script, traffic...), workload.Hide(run.Error, traffic...)
+func hideSecrets(run *record.Record, secrets *redact.Filter, traffic []workload.Spec) {
+	for _, spec := range traffic {
+		spec.AddSecrets(secrets)
+	}
+
+	hide := secrets.Text
+	run.Script, run.Error = hide(run.Script), hide(run.Error)
 	for i := range run.Steps {
 		step := &run.Steps[i]
-		step.Text, step.Error, step.Output = workload.Hide(step.Text, traffic...), workload.Hide(step.Error, traffic...), workload.Hide(step.Output, traffic...)
+		step.Text, step.Error, step.Output = hide(step.Text), hide(step.Error), hide(step.Output)
 	}
 }

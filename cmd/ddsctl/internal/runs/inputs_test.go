@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/redact"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/library"
 	"github.com/ddsctl/ddsctl/scenarios/record"
@@ -52,7 +53,7 @@ phases:
 
 	run := record.Record{Script: string(found.Text), Steps: []record.Step{{Text: `curl -H "Authorization: Bearer SECRET-7"`, Output: "SECRET-5 SECRET-6"}}}
 	run.SetTraffic(found.Scenario.Workloads)
-	hideSecrets(&run, found.Scenario.Traffic())
+	hideSecrets(&run, &redact.Filter{}, found.Scenario.Traffic())
 	var files strings.Builder
 	require.NoError(t, run.Encode(&files))
 	require.NoError(t, report.HTML(&files, run))

@@ -142,7 +142,7 @@ func (r *scenarioRuns) one(ctx context.Context, entry script.Compare, earlier []
 	run.SetTraffic(r.traffic)
 	compareWith(&run, entry, earlier)
 	if r.found.File != "" { // the library has no secrets
-		hideSecrets(&run, append(r.found.Scenario.Traffic(), r.traffic...))
+		hideSecrets(&run, lab.Secrets(ctx), append(r.found.Scenario.Traffic(), r.traffic...))
 	}
 	r.records, r.folders = append(r.records, run), append(r.folders, folder)
 	return folder.Save(run)

@@ -221,7 +221,7 @@ func (s *sweeper) drain(ctx context.Context) error {
 func awaitsResponse(l telemetry.Link) bool { return l.Requests != nil && l.Requests.LongestWait > 0 }
 
 func (s *sweeper) invariantLab() invariant.Lab {
-	return invariant.Lab{Seen: s.seen, Nodes: s.lab, Hide: s.options.Hide, DefaultWithin: s.options.Recovery}
+	return invariant.Lab{Seen: s.seen, Nodes: s.lab, DefaultWithin: s.options.Recovery}
 }
 
 // require adds invariants to those that are checked, with their baselines. It leaves out those that

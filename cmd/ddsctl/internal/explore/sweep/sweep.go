@@ -61,8 +61,6 @@ type Options struct {
 	// Both may be nil.
 	Spares     func(service string) bool
 	Restarting func(services []string)
-	// Hide removes secrets from the output of commands. It may be nil.
-	Hide func(text string) string
 	// Planned is called once with what is known before the first try, and Progress before and after each try. The
 	// verdict of an Outcome is "" before it. Both may be nil.
 	Planned  func(sofar Result, tries []Try)
@@ -90,9 +88,6 @@ func (o Options) withDefaults() Options {
 	}
 	if o.Restarting == nil {
 		o.Restarting = func([]string) {}
-	}
-	if o.Hide == nil {
-		o.Hide = func(text string) string { return text }
 	}
 	if o.Planned == nil {
 		o.Planned = func(Result, []Try) {}
