@@ -94,7 +94,9 @@ func (f *Filter) AddSetting(name, value string) {
 	case IsSecretName(name):
 		f.addCredential(name, value)
 	case endsWithOneOf(name, publicNames) && !structured.MatchString(value):
-		f.AddPublic(value)
+		if len(generatedIn(value)) == 0 { // a generated name can also be sent as a token
+			f.AddPublic(value)
+		}
 		return
 	case !isDescriptive && looksLikePassword(value):
 		f.AddSecret(value)
