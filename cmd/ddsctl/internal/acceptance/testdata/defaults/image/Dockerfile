@@ -1,0 +1,3 @@
+FROM ddsctl/python
+COPY version /version
+VOLUME /data/declared
