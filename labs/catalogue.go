@@ -10,11 +10,11 @@ import (
 	"sync"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/internal/base/text/term"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/answerfile"
 	"github.com/ddsctl/ddsctl/labs/internal/book"
-	"github.com/ddsctl/ddsctl/labs/nearest"
 )
 
 // The labs of the book: folders chNN-PATTERN/SLUG, and briefs/NAME. Package book has their order. The folders
@@ -152,7 +152,7 @@ func similarLabs(ref string, slugs []string) (similar []string) {
 		return similar[:min(len(similar), maxSuggestions)]
 	}
 
-	if near := nearest.Word(ref, slugs); near != "" {
+	if near := spelling.Nearest(ref, slugs); near != "" {
 		return []string{near}
 	}
 	for _, slug := range slugs { // a part of the name

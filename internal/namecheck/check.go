@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/labs/nearest"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -165,7 +165,7 @@ func (u Use) among(known []string, what, name string) []Mistake {
 	known = slices.Compact(slices.Sorted(slices.Values(known)))
 	known = slices.DeleteFunc(known, func(other string) bool { return other == wire.Any })
 	next := "it has " + cmp.Or(strings.Join(known, ", "), "none")
-	if near := nearest.Word(name, known); near != "" {
+	if near := spelling.Nearest(name, known); near != "" {
 		next = fmt.Sprintf("did you mean %q?", near)
 	}
 	return []Mistake{{u, name, fmt.Sprintf("the lab has no %s %q; %s", what, name, next)}}

@@ -16,7 +16,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/labs/nearest"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 )
 
 // Query is a metric with filters on its labels, and perhaps a comparison.
@@ -114,7 +114,7 @@ func lookUp(name string) (metric, error) {
 		return m, nil
 	}
 	names := slices.Sorted(maps.Keys(metrics))
-	if guess := nearest.Word(name, names); guess != "" {
+	if guess := spelling.Nearest(name, names); guess != "" {
 		return metric{}, fmt.Errorf("unknown metric %q: did you mean %s?", name, guess)
 	}
 	return metric{}, fmt.Errorf("unknown metric %q: use %s, or stat:NAME for a component's own statistics",

@@ -15,9 +15,9 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/labs/internal/yamlsize"
 	"github.com/ddsctl/ddsctl/labs/mark"
-	"github.com/ddsctl/ddsctl/labs/nearest"
 )
 
 // place is a position in a file.
@@ -274,7 +274,7 @@ func alias(node *yaml.Node) *yaml.Node {
 }
 
 func (w *walker) unknown(key *yaml.Node, path string, known []string) {
-	switch near := nearest.Word(key.Value, known); {
+	switch near := spelling.Nearest(key.Value, known); {
 	case near != "":
 		w.add(key, path, "unknown key %q; did you mean %q?", key.Value, near)
 	case path == key.Value:

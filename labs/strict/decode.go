@@ -15,9 +15,9 @@ import (
 	"github.com/goccy/go-yaml/ast"
 
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/labs/internal/spaces"
 	"github.com/ddsctl/ddsctl/labs/mark"
-	"github.com/ddsctl/ddsctl/labs/nearest"
 )
 
 // Decode reads a YAML file into the struct or map that into points to. name is the prefix of error messages. what describes
@@ -283,7 +283,7 @@ func (d *decoder) mapping(node ast.Node, to reflect.Value, path string) {
 func empty(node ast.Node) bool { return node == nil || node.Type() == ast.NullType }
 
 func (d *decoder) unknown(at place, path, key string, known []string) {
-	if near := nearest.Word(key, known); near != "" {
+	if near := spelling.Nearest(key, known); near != "" {
 		d.refuse(at, path, "unknown key %q; did you mean %q?", key, near)
 		return
 	}

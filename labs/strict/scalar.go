@@ -11,7 +11,7 @@ import (
 
 	"github.com/goccy/go-yaml/ast"
 
-	"github.com/ddsctl/ddsctl/labs/nearest"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 )
 
 // textOf returns the original text of a scalar, and false for other nodes.
@@ -202,7 +202,7 @@ func (d *decoder) bounds(value reflect.Value, f field, path string) {
 func (d *decoder) textBounds(text string, f field, path string) {
 	switch {
 	case len(f.enum) > 0 && !slices.Contains(f.enum, text):
-		if near := nearest.Word(text, f.enum); near != "" {
+		if near := spelling.Nearest(text, f.enum); near != "" {
 			d.problems = append(d.problems, d.Problem(path, "%s is %q; did you mean %q?", f.name, text, near))
 			return
 		}

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/base/files/braces"
-	"github.com/ddsctl/ddsctl/labs/nearest"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 )
 
 // uuid is the name of the placeholder for a random UUID.
@@ -98,7 +98,7 @@ func (s scope) inBody(body string) func(before, name, after string) bool {
 			endsIn(before, "=") && (after == "" || after[0] == '&'):               // a whole field of a form
 			return true
 		}
-		return s.strict || len(name) > 2 && nearest.Word(name, s.names) != ""
+		return s.strict || len(name) > 2 && spelling.Nearest(name, s.names) != ""
 	}
 }
 
@@ -139,7 +139,7 @@ func (c *check) unknown(field, text string, s scope, meant func(before, name, af
 			continue
 		}
 		next := fmt.Sprintf(`use one of %s, or write a literal { as %%7B in a URL and as \u007b in JSON`, s.list())
-		switch near := nearest.Word(name, s.names); {
+		switch near := spelling.Nearest(name, s.names); {
 		case strings.HasSuffix(before, "$"):
 			next = "the name of an environment variable must be in upper case"
 		case slices.Contains(s.later, name):

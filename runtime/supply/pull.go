@@ -84,7 +84,7 @@ func (c *call) registryTimeout(otherwise bool) time.Duration {
 	if otherwise {
 		usual = responseTimeout
 	}
-	return cmp.Or(c.options.RegistryTimeout, c.options.Patience, usual)
+	return cmp.Or(c.options.RegistryTimeout, usual)
 }
 
 // pullWithin cancels the pull if the registry does not respond in time.

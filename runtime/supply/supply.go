@@ -86,10 +86,6 @@ type Options struct {
 	// RegistryTimeout is the timeout for a registry's first response. 0 means 5 s if there is another source for the
 	// image, and 2 min otherwise.
 	RegistryTimeout time.Duration
-	// Patience is the old name of RegistryTimeout.
-	//
-	// Deprecated: use RegistryTimeout.
-	Patience time.Duration
 	// Workers is the maximum number of concurrent builds. 0 means the number of CPUs, at least 2.
 	Workers int
 	// Address is the address of the engine, and LockDir the folder for locks ("" means lock.Dir()). They are used for

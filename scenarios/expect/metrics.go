@@ -8,8 +8,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/internal/judge/period"
-	"github.com/ddsctl/ddsctl/labs/nearest"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -87,7 +87,7 @@ func lookupMetric(name string) (metric, error) {
 	if name == "" {
 		return metric{}, fmt.Errorf("expected a metric, found the end of the text")
 	}
-	if guess := nearest.Word(name, slices.Concat(MetricNames(), slices.Collect(maps.Keys(usualNames)))); guess != "" || usualNames[name] != "" {
+	if guess := spelling.Nearest(name, slices.Concat(MetricNames(), slices.Collect(maps.Keys(usualNames)))); guess != "" || usualNames[name] != "" {
 		return metric{}, fmt.Errorf("unknown metric %q: did you mean %s?", name, cmp.Or(usualNames[name], usualNames[guess], guess))
 	}
 	return metric{}, fmt.Errorf("unknown metric %q: use %s, or stat:NAME for a component's own statistics", name, strings.Join(MetricNames(), ", "))

@@ -19,7 +19,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/internal/base/system/paths"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/labs/nearest"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/scenarios/script"
 )
 
@@ -92,7 +92,7 @@ func Open(ref string) (Found, error) {
 	text, err := embedded.ReadFile(ref + ending)
 	if err != nil {
 		err := fmt.Errorf("there is no scenario %q: %w", ref, fs.ErrNotExist)
-		if near := nearest.Word(ref, Names()); near != "" {
+		if near := spelling.Nearest(ref, Names()); near != "" {
 			return Found{}, hint.Wrap(err, "did you mean %s? `ddsctl scenario list` lists all scenarios; write a file with its extension, such as ./%s.yaml", near, ref)
 		}
 		return Found{}, hint.Wrap(err, "`ddsctl scenario list` lists all scenarios; write a file with its extension, such as ./%s.yaml", ref)

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/labs/mark"
-	"github.com/ddsctl/ddsctl/labs/nearest"
 	"github.com/ddsctl/ddsctl/labs/strict"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -147,7 +147,7 @@ func (c *check) expectation(at, text string) (expect.Expectation, bool) {
 
 func (c *check) unknown(at, what, name string, known map[string]bool) {
 	all := slices.Sorted(maps.Keys(known))
-	if near := nearest.Word(name, all); near != "" {
+	if near := spelling.Nearest(name, all); near != "" {
 		c.add(at, "there is no %s %q; did you mean %q?", what, name, near)
 		return
 	}

@@ -49,10 +49,6 @@ type Options struct {
 	Seconds int
 	// PrepareTimeout is how long Start's preparations wait for a target that cannot be reached yet. Default: 30 s.
 	PrepareTimeout time.Duration
-	// Patience is the old name of PrepareTimeout.
-	//
-	// Deprecated: use PrepareTimeout.
-	Patience time.Duration
 	// Protocols are the available protocols. Default: the built-in ones.
 	Protocols *protocol.Table
 	// Dial opens connections. Default: the standard library's dialer.
@@ -68,9 +64,6 @@ func (o Options) withDefaults() (Options, error) {
 	}
 	if o.Seconds <= 0 {
 		o.Seconds = 24 * 60 * 60
-	}
-	if o.PrepareTimeout <= 0 {
-		o.PrepareTimeout = o.Patience
 	}
 	if o.PrepareTimeout <= 0 {
 		o.PrepareTimeout = 30 * time.Second

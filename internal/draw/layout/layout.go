@@ -130,8 +130,3 @@ func MinSize(nodes []Node, layers []int, o Options) (w, h int) {
 	}
 	return w, h
 }
-
-// Least is the former name of MinSize.
-//
-// Deprecated: use MinSize.
-func Least(nodes []Node, layers []int, o Options) (w, h int) { return MinSize(nodes, layers, o) }

@@ -14,7 +14,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/nearest"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -263,7 +263,7 @@ func known(asked []string, all []string) ([]string, error) {
 			text = fmt.Sprintf("no workload %q: there are no workloads", name)
 		}
 		hint := ""
-		if near := nearest.Word(name, all); near != "" {
+		if near := spelling.Nearest(name, all); near != "" {
 			hint = "did you mean " + near + "?"
 		}
 		return nil, &control.Error{Code: control.CodeArguments, Text: text, Hint: hint}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/nearest"
 	"github.com/ddsctl/ddsctl/labs/workload"
 )
 
@@ -31,7 +31,7 @@ func HostsOf(lab *labs.Lab) (hosts []string) {
 
 // UnknownHost returns the error for a name that is not among the hosts of a lab.
 func UnknownHost(lab, host string, hosts []string) error {
-	if near := nearest.Word(host, hosts); near != "" {
+	if near := spelling.Nearest(host, hosts); near != "" {
 		return fmt.Errorf("%s has no service %q; did you mean %q?", lab, host, near)
 	}
 	return fmt.Errorf("%s has no service %q", lab, host)
@@ -49,7 +49,7 @@ func MisspeltHosts(lab *labs.Lab, targets []string) (warnings []string) {
 		target, err := workload.ParseTarget(text)
 		host := strings.ToLower(target.Host)
 		isReplica := slices.Contains(hosts, strings.TrimSuffix(strings.TrimRight(host, "0123456789"), "-"))
-		if err == nil && !slices.Contains(hosts, host) && !isReplica && nearest.Word(host, hosts) != "" {
+		if err == nil && !slices.Contains(hosts, host) && !isReplica && spelling.Nearest(host, hosts) != "" {
 			warnings = append(warnings, UnknownHost(lab.Slug, host, hosts).Error())
 		}
 	}

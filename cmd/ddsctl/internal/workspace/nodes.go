@@ -10,7 +10,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/labs/nearest"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -83,7 +83,7 @@ func (l Lab) named(word string) ([]engine.Container, error) {
 	}
 	known := slices.Sorted(maps.Values(names))
 	err := fmt.Errorf("%s has no node or service %q: %w", l.Name, word, engine.ErrNotFound)
-	if near := nearest.Word(word, known); near != "" {
+	if near := spelling.Nearest(word, known); near != "" {
 		return nil, hint.Wrap(err, "did you mean %s? Available: %s", near, strings.Join(known, ", "))
 	}
 	return nil, hint.Wrap(err, "available: %s", strings.Join(known, ", "))

@@ -12,7 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/internal/base/text/quote"
-	"github.com/ddsctl/ddsctl/labs/nearest"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -102,7 +102,7 @@ func noDefault(labs []Lab) error {
 func notRunning(labs []Lab, word string) error {
 	names := Names(labs)
 	err := fmt.Errorf("lab %q is not running: %w", word, engine.ErrNotFound)
-	switch near := nearest.Word(word, names); {
+	switch near := spelling.Nearest(word, names); {
 	case near != "":
 		return hint.Wrap(err, "did you mean %s?", near)
 	case len(names) > 0:
@@ -222,7 +222,7 @@ func PickBefore(labs []Lab, args []string) (Lab, []string, error) {
 func unknownNameError(l Lab, word string) error {
 	nodes := slices.Sorted(maps.Values(engine.NodeNames(l.State.Containers)))
 	err := fmt.Errorf("%q is not a running lab, and not a node of %s: %w", word, l.Name, engine.ErrNotFound)
-	if near := nearest.Word(word, append(nodes, l.Name)); near != "" {
+	if near := spelling.Nearest(word, append(nodes, l.Name)); near != "" {
 		return hint.Wrap(err, "did you mean %s?", near)
 	}
 	return hint.Wrap(err, "the nodes of %s are %s", l.Name, strings.Join(nodes, ", "))

@@ -20,10 +20,10 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/output"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/attached"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/nearest"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
@@ -283,7 +283,7 @@ func attachable(ctx context.Context, ws *workspace.Workspace, client workspace.E
 	if _, _, other := ws.Launcher().OnNetwork(ctx, word); other == nil {
 		return "", engine.State{}, hint.Wrap(err, "it is a network: ddsctl attach --network %s", word)
 	}
-	switch near := nearest.Word(word, names); {
+	switch near := spelling.Nearest(word, names); {
 	case near != "":
 		return "", engine.State{}, hint.Wrap(err, "did you mean %s?", near)
 	case len(names) > 0:

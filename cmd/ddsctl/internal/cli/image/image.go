@@ -18,7 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/labs/nearest"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/supply"
 )
@@ -160,7 +160,7 @@ func knownImages(all []supply.Request, words []string) error {
 			continue
 		}
 		err := fmt.Errorf("unknown image %q", word)
-		if near := nearest.Word(word, known); near != "" {
+		if near := spelling.Nearest(word, known); near != "" {
 			return exit.AsUsage(hint.Wrap(err, "did you mean %s?", near))
 		}
 		return exit.AsUsage(hint.Wrap(err, "available: %s", strings.Join(known, ", ")))
@@ -212,7 +212,7 @@ func imageDocs(con *console.Console, args []string) error {
 	name := strings.TrimPrefix(args[0], images.Prefix)
 	text, err := images.Docs(name)
 	if err != nil {
-		if near := nearest.Word(name, append(images.Names(), images.Node)); near != "" {
+		if near := spelling.Nearest(name, append(images.Names(), images.Node)); near != "" {
 			return exit.AsUsage(hint.Wrap(err, "did you mean %s?", near))
 		}
 		return exit.AsUsage(err)

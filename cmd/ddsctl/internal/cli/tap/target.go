@@ -11,7 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/exit"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/labs/nearest"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -87,7 +87,7 @@ func unknown(name string, nodes []telemetry.Node) error {
 	}
 	slices.Sort(names)
 	err := fmt.Errorf("no node or service %q: %w", name, engine.ErrNotFound)
-	if near := nearest.Word(name, slices.Concat(names, services)); near != "" {
+	if near := spelling.Nearest(name, slices.Concat(names, services)); near != "" {
 		return hint.Wrap(err, "did you mean %s?", near)
 	}
 	return hint.Wrap(err, "the nodes are %s", strings.Join(names, ", "))

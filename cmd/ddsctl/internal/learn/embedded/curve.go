@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/internal/judge/curve"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/nearest"
 	"github.com/ddsctl/ddsctl/scenarios/figure"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 	"github.com/ddsctl/ddsctl/scenarios/library"
@@ -86,7 +86,7 @@ func Curve(declared format.LessonStep) (curve.Recorded, error) {
 func namedFigures(declared format.LessonStep) (s *script.Scenario, specs []figure.Spec, _ error) {
 	if names := library.Names(); !slices.Contains(names, declared.Scenario) {
 		advice := "`ddsctl scenario list` lists them"
-		if near := nearest.Word(declared.Scenario, names); near != "" {
+		if near := spelling.Nearest(declared.Scenario, names); near != "" {
 			advice = fmt.Sprintf("did you mean %q?", near)
 		}
 		return nil, nil, fmt.Errorf("ddsctl has no built-in scenario %q; %s", declared.Scenario, advice)

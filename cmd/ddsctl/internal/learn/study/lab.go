@@ -18,9 +18,9 @@ import (
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/learn/score"
 	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/nearest"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
@@ -130,7 +130,7 @@ func (l *Lab) Find(id string) (format.Exercise, error) {
 		ids = append(ids, e.ID)
 	}
 	err := fmt.Errorf("%s has no exercise %q", l.Slug, id)
-	if near := nearest.Word(id, ids); near != "" {
+	if near := spelling.Nearest(id, ids); near != "" {
 		return format.Exercise{}, hint.Wrap(err, "did you mean %s? Available: %s", near, strings.Join(ids, ", "))
 	}
 	return format.Exercise{}, hint.Wrap(err, "available: %s", strings.Join(ids, ", "))

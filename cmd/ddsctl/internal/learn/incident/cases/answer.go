@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/labs/nearest"
+	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -237,7 +237,7 @@ func nodesOf(name string, s telemetry.Snapshot) ([]string, error) {
 		return found, nil
 	}
 	err := fmt.Errorf("there is no node %q", name)
-	if near := nearest.Word(name, all); near != "" {
+	if near := spelling.Nearest(name, all); near != "" {
 		return nil, hint.Wrap(err, "did you mean %s?", near)
 	}
 	return nil, hint.Wrap(err, "the nodes are: %s", strings.Join(all, ", "))

@@ -1,4 +1,4 @@
-package nearest
+package spelling
 
 import (
 	"testing"
@@ -21,9 +21,9 @@ func TestATypoFindsTheWordThatWasMeant(t *testing.T) {
 		"x":          "",
 		"":           "",
 	} {
-		require.Equal(t, want, Word(typo, keys), typo)
+		require.Equal(t, want, Nearest(typo, keys), typo)
 	}
-	require.Empty(t, Word("keys", []string{"keys"}), "the word itself is no suggestion")
+	require.Empty(t, Nearest("keys", []string{"keys"}), "the word itself is no suggestion")
 }
 
 func TestDistanceIsZeroOnlyForTheSameWordAndTheSameBothWays(t *testing.T) {

@@ -1,4 +1,0 @@
-// Package memory is empty.
-//
-// Deprecated: remove the import.
-package memory

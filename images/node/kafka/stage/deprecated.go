@@ -1,6 +1,0 @@
-package stage
-
-// MostWork is the old name of MaxWork.
-//
-// Deprecated: use MaxWork.
-const MostWork = MaxWork
