@@ -29,59 +29,71 @@ linters:
       # Each rule is lax: anything it does not deny is allowed. Without any rules, depguard allows only the standard library. Files are matched by
       # absolute path, hence ${config-path}: "**/labs/**" would match everything in a checkout below a folder called labs.
       rules:
-        shared-code-imports-no-layer:
+        layer-lib:
           list-mode: lax
-          files: ["${config-path}/internal/**", "!${config-path}/internal/judge/**", "!${config-path}/internal/explore/**", "!${config-path}/internal/class/**", "!${config-path}/internal/series/**", "!${config-path}/internal/namecheck/**", "!${config-path}/internal/answer/**", "!${config-path}/internal/trylist/**", "!${config-path}/internal/implied/**", "!${config-path}/internal/owner/**", "!${config-path}/internal/userdata/**"]
-          allow: [github.com/ddsctl/ddsctl/internal]
+          files: ["${config-path}/lib/**"]
           deny:
-            - { pkg: github.com/ddsctl/ddsctl, desc: "internal is below every layer" }
-        judge-and-explore-are-part-of-scenarios:
-          list-mode: lax
-          files: ["${config-path}/images/**", "${config-path}/runtime/**", "${config-path}/labs/**", "${config-path}/internal/**", "!${config-path}/internal/judge/**", "!${config-path}/internal/explore/**", "!${config-path}/internal/class/**"]
-          deny:
-            - { pkg: github.com/ddsctl/ddsctl/internal/judge, desc: "internal/judge is in the layer of scenarios" }
-            - { pkg: github.com/ddsctl/ddsctl/internal/explore, desc: "internal/explore is in the layer of scenarios" }
-            - { pkg: github.com/ddsctl/ddsctl/internal/class, desc: "internal/class is in the layer of scenarios" }
-        images-import-nothing-of-the-house:
+            - { pkg: github.com/ddsctl/ddsctl/images, desc: "lib is below images" }
+            - { pkg: github.com/ddsctl/ddsctl/runtime, desc: "lib is below runtime" }
+            - { pkg: github.com/ddsctl/ddsctl/labs, desc: "lib is below labs" }
+            - { pkg: github.com/ddsctl/ddsctl/scenarios, desc: "lib is below scenarios" }
+            - { pkg: github.com/ddsctl/ddsctl/tui, desc: "lib is below tui" }
+            - { pkg: github.com/ddsctl/ddsctl/internal, desc: "lib is below internal" }
+            - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "lib is below cmd" }
+        layer-images:
           list-mode: lax
           files: ["${config-path}/images/**"]
           deny:
-            - { pkg: github.com/ddsctl/ddsctl/runtime, desc: "images is the lowest layer" }
-            - { pkg: github.com/ddsctl/ddsctl/labs, desc: "images is the lowest layer" }
-            - { pkg: github.com/ddsctl/ddsctl/scenarios, desc: "images is the lowest layer" }
-            - { pkg: github.com/ddsctl/ddsctl/tui, desc: "images is the lowest layer" }
-            - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "images is the lowest layer" }
-        runtime-imports-nothing-above:
+            - { pkg: github.com/ddsctl/ddsctl/runtime, desc: "images is below runtime" }
+            - { pkg: github.com/ddsctl/ddsctl/labs, desc: "images is below labs" }
+            - { pkg: github.com/ddsctl/ddsctl/scenarios, desc: "images is below scenarios" }
+            - { pkg: github.com/ddsctl/ddsctl/tui, desc: "images is below tui" }
+            - { pkg: github.com/ddsctl/ddsctl/internal, desc: "images is below internal" }
+            - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "images is below cmd" }
+        layer-runtime:
           list-mode: lax
-          files: ["${config-path}/runtime/**", "${config-path}/internal/owner/**", "${config-path}/internal/userdata/**"] # owner and userdata are in the layer of runtime
+          files: ["${config-path}/runtime/**"]
           deny:
             - { pkg: github.com/ddsctl/ddsctl/labs, desc: "runtime is below labs" }
             - { pkg: github.com/ddsctl/ddsctl/scenarios, desc: "runtime is below scenarios" }
             - { pkg: github.com/ddsctl/ddsctl/tui, desc: "runtime is below tui" }
+            - { pkg: github.com/ddsctl/ddsctl/internal, desc: "runtime is below internal" }
             - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "runtime is below cmd" }
-        labs-import-nothing-above:
+        layer-labs:
           list-mode: lax
-          files: ["${config-path}/labs/**", "${config-path}/internal/series/**", "${config-path}/internal/namecheck/**", "${config-path}/internal/answer/**", "${config-path}/internal/trylist/**", "${config-path}/internal/implied/**"] # series, namecheck, answer, trylist and implied are in the layer of labs
+          files: ["${config-path}/labs/**"]
           deny:
             - { pkg: github.com/ddsctl/ddsctl/scenarios, desc: "labs is below scenarios" }
             - { pkg: github.com/ddsctl/ddsctl/tui, desc: "labs is below tui" }
+            - { pkg: github.com/ddsctl/ddsctl/internal, desc: "labs is below internal" }
             - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "labs is below cmd" }
+        layer-scenarios:
+          list-mode: lax
+          files: ["${config-path}/scenarios/**"]
+          deny:
+            - { pkg: github.com/ddsctl/ddsctl/tui, desc: "scenarios is below tui" }
+            - { pkg: github.com/ddsctl/ddsctl/internal, desc: "scenarios is below internal" }
+            - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "scenarios is below cmd" }
+        layer-tui:
+          list-mode: lax
+          files: ["${config-path}/tui/**"]
+          deny:
+            - { pkg: github.com/ddsctl/ddsctl/internal, desc: "tui is below internal" }
+            - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "tui is below cmd" }
+        layer-internal:
+          list-mode: lax
+          files: ["${config-path}/internal/**"]
+          deny:
+            - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "internal is below cmd" }
+        layer-cmd:
+          list-mode: strict
+          files: ["${config-path}/cmd/**"]
+          allow: [$gostd, github.com/ddsctl/ddsctl/internal/cli$]
         the-parts-of-labs-are-below-it:
           list-mode: lax
           files: ["${config-path}/labs/internal/**", "!$test", "!${config-path}/labs/internal/fixture/**"]
           deny:
             - { pkg: github.com/ddsctl/ddsctl/labs$, desc: "labs imports its internal packages: let it pass in what you need" }
-        scenarios-import-nothing-above:
-          list-mode: lax
-          files: ["${config-path}/scenarios/**", "${config-path}/internal/judge/**", "${config-path}/internal/explore/**", "${config-path}/internal/class/**"]
-          deny:
-            - { pkg: github.com/ddsctl/ddsctl/tui, desc: "scenarios is below tui" }
-            - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "scenarios is below cmd" }
-        tui-imports-nothing-above:
-          list-mode: lax
-          files: ["${config-path}/tui/**"]
-          deny:
-            - { pkg: github.com/ddsctl/ddsctl/cmd, desc: "tui is below cmd" }
         only-the-root-of-tui-knows-the-pages:
           list-mode: lax
           files: ["${config-path}/tui/*/**"]
@@ -92,11 +104,11 @@ linters:
           files: ["$all", "!${config-path}/bench/**"]
           deny:
             - { pkg: github.com/ddsctl/ddsctl/bench, desc: "the benchmarks are outside the layers" }
-        roles-meet-the-binary-in-cmd:
+        roles-meet-the-binary-in-the-application:
           list-mode: lax
-          files: ["$all", "!${config-path}/cmd/ddsctl/**", "!${config-path}/images/node/**"]
+          files: ["$all", "!${config-path}/internal/**", "!${config-path}/images/node/**"]
           deny:
-            - { pkg: github.com/ddsctl/ddsctl/images/node, desc: "only the table of roles in cmd/ddsctl imports images/node" }
+            - { pkg: github.com/ddsctl/ddsctl/images/node, desc: "only the table of roles in internal/cli/node imports images/node" }
         engine-sdk-in-one-place:
           list-mode: lax
           files: ["$all", "!$test", "!${config-path}/runtime/engine/docker/**"]
@@ -123,15 +135,15 @@ linters:
             - { pkg: charm.land/bubbles, desc: "Bubbles stay in tui" }
         styles-in-two-places:
           list-mode: lax
-          files: ["$all", "!${config-path}/tui/**", "!${config-path}/cmd/ddsctl/**"]
+          files: ["$all", "!${config-path}/tui/**", "!${config-path}/internal/**"]
           deny:
-            - { pkg: charm.land/lipgloss, desc: "styles stay in tui and cmd/ddsctl" }
+            - { pkg: charm.land/lipgloss, desc: "styles stay in tui and internal" }
         command-line-in-one-place:
           list-mode: lax
-          files: ["$all", "!${config-path}/cmd/**"]
+          files: ["$all", "!${config-path}/internal/**"]
           deny:
-            - { pkg: github.com/spf13/cobra, desc: "command-line parsing stays in cmd" }
-            - { pkg: charm.land/fang, desc: "command-line parsing stays in cmd" }
+            - { pkg: github.com/spf13/cobra, desc: "command-line parsing stays in internal" }
+            - { pkg: charm.land/fang, desc: "command-line parsing stays in internal" }
         checker-in-one-place:
           list-mode: lax
           files: ["$all", "!${config-path}/scenarios/history/**"]

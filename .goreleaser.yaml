@@ -16,7 +16,7 @@ builds:
     goarch: [amd64, arm64]
     # The flags of `make build`, and the version.
     flags: [-trimpath]
-    ldflags: ["-s -w -X github.com/ddsctl/ddsctl/cmd/ddsctl/internal/version.release={{ .Version }}"]
+    ldflags: ["-s -w -X github.com/ddsctl/ddsctl/internal/version.release={{ .Version }}"]
     mod_timestamp: "{{ .CommitTimestamp }}"
     hooks:
       post: .ci/release/pack bin/release/programs {{ .Os }} {{ .Arch }} "{{ .Path }}"

@@ -102,7 +102,7 @@ endif
 SELECTED_LABS = DDSCTL_CHAPTERS="$(CH)" DDSCTL_LABS="$(or $(LABS),$(DDSCTL_LABS))"
 
 # Labs run side by side, so gotestsum repeats the output of those that failed at the end.
-PLAY = "$$(.ci/tool gotestsum)" --format standard-verbose --hide-summary skipped -- ./cmd/ddsctl/internal/acceptance -vet=off -count=1 -parallel 100
+PLAY = "$$(.ci/tool gotestsum)" --format standard-verbose --hide-summary skipped -- ./internal/acceptance -vet=off -count=1 -parallel 100
 
 .PHONY: labs-test
 labs-test: setup build ##[2 h] play labs as a learner does: lesson, guide and scenario (LABS=topz,deadlines or CH=2,3)
@@ -111,7 +111,7 @@ labs-test: setup build ##[2 h] play labs as a learner does: lesson, guide and sc
 .PHONY: record
 record: setup build ## play the labs whose recordings are outdated, and record them again, on an idle machine (LABS=topz,deadlines or LABS=all)
 	@. .ci/lib/idle; require_idle "$$(busy_percent)"
-	go run ./cmd/ddsctl/internal/dev/replay/record $(BIN) $(LABS)
+	go run ./internal/dev/replay/record $(BIN) $(LABS)
 
 .PHONY: generate
 generate: ## update generated files: schemas, tables, references
@@ -131,7 +131,7 @@ help-all: ## list the other targets too, such as linters, benchmarks and release
 
 .PHONY: plan
 plan: ## print what CI plays for your changes, and why (BASE=COMMIT or BASE=COMMIT..COMMIT for other changes)
-	@go run ./cmd/ddsctl/internal/dev/ciplan $(PLAN_FLAGS) $(BASE)
+	@go run ./internal/dev/ciplan $(PLAN_FLAGS) $(BASE)
 
 .PHONY: fmt
 fmt: ## format the code
@@ -154,7 +154,7 @@ lint: lint-imports ## run golangci-lint, which also checks the import rules, act
 	if git cat-file -e $(WIDTH_SINCE) 2>/dev/null; then "$$(.ci/tool golangci-lint)" run --enable-only lll --new-from-rev $(WIDTH_SINCE); \
 	else echo "the width of lines was not checked, because this checkout lacks the commit $(WIDTH_SINCE)"; fi
 	"$$(.ci/tool actionlint)" .github/workflows/*.yml
-	shellcheck -x $(filter-out %.txt %.toml %.js %.cjs %.css %.html %.svg %.yml,$(shell find .ci -type f)) $(wildcard bench/*.sh bench/*/*.sh images/*/files/*-program cmd/ddsctl/internal/learn/*/*.sh)
+	shellcheck -x $(filter-out %.txt %.toml %.js %.cjs %.css %.html %.svg %.yml,$(shell find .ci -type f)) $(wildcard bench/*.sh bench/*/*.sh images/*/files/*-program internal/learn/*/*.sh)
 	.ci/lint/python
 	.ci/lint/javascript
 	.ci/lint/java
@@ -207,8 +207,8 @@ property-search: ## run the property tests with a new seed (CASES=2000 for each;
 	.ci/tests/property-search $(CASES) $(RAPID_SEED)
 
 .PHONY: mutants
-mutants: ## print small mistakes that the short tests of a package miss (PKG=./internal/judge/check; FILES=a.go,b.go SAMPLE=25 SEED=1)
-	gremlins=$$(.ci/tool gremlins); nice go run ./cmd/ddsctl/internal/dev/mutants -gremlins "$$gremlins" \
+mutants: ## print small mistakes that the short tests of a package miss (PKG=./scenarios/judge/check; FILES=a.go,b.go SAMPLE=25 SEED=1)
+	gremlins=$$(.ci/tool gremlins); nice go run ./internal/dev/mutants -gremlins "$$gremlins" \
 		-files '$(FILES)' -sample $(or $(SAMPLE),25) -seed $(SEED) $(PKG) $(TEST_FLAGS)
 
 # For `make slow-test`: groups of .ci/tests/slow.txt, and subtests of their tests. Default: all.
@@ -246,7 +246,7 @@ patterns-test: setup ##[unknown] try the starters, reference solutions and wrong
 .PHONY: java-test
 java-test: setup ##[unknown] build the JDK's image, which no other test needs, and solve a pattern of `ddsctl implement` in Java
 	DDSCTL_JAVA_TEST=1 go test ./runtime/supply -run '^TestEveryImageDoesItsWork/^java$$' -count=1 -v
-	DDSCTL_PATTERNS=replicated-service DDSCTL_PASSES=1 DDSCTL_LANGUAGES=java go test ./cmd/ddsctl/internal/acceptance -run '^TestPatterns$$' -count=1 -v
+	DDSCTL_PATTERNS=replicated-service DDSCTL_PASSES=1 DDSCTL_LANGUAGES=java go test ./internal/acceptance -run '^TestPatterns$$' -count=1 -v
 
 COMMA = ,
 BRIEFS ?= $(patsubst labs/briefs/%/lab.yaml,%,$(wildcard labs/briefs/*/lab.yaml))
@@ -254,7 +254,7 @@ BRIEFS ?= $(patsubst labs/briefs/%/lab.yaml,%,$(wildcard labs/briefs/*/lab.yaml)
 .PHONY: briefs-test
 briefs-test: setup build ##[40 min] try the reference designs and wrong designs of `ddsctl design` (BRIEFS=shop for less)
 	for brief in $(subst $(COMMA), ,$(BRIEFS)); do bin/ddsctl lab test "labs/briefs/$$brief" || exit; done
-	env DDSCTL_BRIEFS=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestABriefIs' -count=1 -v
+	env DDSCTL_BRIEFS=1 go test ./internal/acceptance -run '^TestABriefIs' -count=1 -v
 
 # For `make incidents-test`: labs or seeds.
 INCIDENTS ?= all
@@ -266,31 +266,31 @@ incidents-test: setup ##[unknown] play the cases of `ddsctl incident`: felt, hid
 .PHONY: marks-test
 marks-test: setup ##[unknown] watch each lab for a minute without faults, and expect no mark (CH=2,3,4 for some chapters)
 	DDSCTL_MARKS_TEST=1 DDSCTL_CHAPTERS="$(CH)" \
-		go test ./cmd/ddsctl/internal/acceptance -run '^TestHealthyLabsShowNoMarks$$' -count=1 -timeout 120m -parallel 100 -v
+		go test ./internal/acceptance -run '^TestHealthyLabsShowNoMarks$$' -count=1 -timeout 120m -parallel 100 -v
 
 .PHONY: try-test
 try-test: setup build ##[unknown] test the labs' experiments and their placebos, on an idle machine (LABS=... for some; RECORD=1 keeps their recordings)
 	@. .ci/lib/idle; require_idle "$$(busy_percent)"
-	go run ./cmd/ddsctl/internal/dev/replay/record -experiments $(if $(RECORD),,-discard) $(BIN) $(LABS)
+	go run ./internal/dev/replay/record -experiments $(if $(RECORD),,-discard) $(BIN) $(LABS)
 
 .PHONY: entries-test
 entries-test: setup ##[unknown] run each other entry of the labs' try lists in the dashboard, and print the screens (LABS=... or CH=... for some)
-	DDSCTL_TRY_TEST=1 $(SELECTED_LABS) go test ./cmd/ddsctl/internal/acceptance -run '^TestTryLists$$' -count=1 -timeout 3h -v
+	DDSCTL_TRY_TEST=1 $(SELECTED_LABS) go test ./internal/acceptance -run '^TestTryLists$$' -count=1 -timeout 3h -v
 
 .PHONY: variants-test
 variants-test: setup ##[unknown] start each variant that no other test plays, and expect its traffic to succeed (LABS=... or CH=... for some)
-	DDSCTL_VARIANTS_TEST=1 $(SELECTED_LABS) go test ./cmd/ddsctl/internal/acceptance -run '^TestUnplayedVariantsStart$$' -count=1 -timeout 90m -v
+	DDSCTL_VARIANTS_TEST=1 $(SELECTED_LABS) go test ./internal/acceptance -run '^TestUnplayedVariantsStart$$' -count=1 -timeout 90m -v
 
 ##@ Find planted flaws, and disturb ddsctl
 
 .PHONY: explore-test
 explore-test: setup build ##[1 h] let `ddsctl explore` find the planted flaws of four projects (needs npm)
-	DDSCTL_EXPLORE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestPlantedFlaws' -count=1 -timeout 90m -v
-	DDSCTL_EXPLORE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestDockerScripts$$/docker/gates' -count=1
+	DDSCTL_EXPLORE_TEST=1 go test ./internal/acceptance -run '^TestPlantedFlaws' -count=1 -timeout 90m -v
+	DDSCTL_EXPLORE_TEST=1 go test ./internal/acceptance -run '^TestDockerScripts$$/docker/gates' -count=1
 
 .PHONY: calls-test
 calls-test: setup ##[2 h] let `ddsctl explore --calls` find planted flaws, and repeat each saved scenario of the ticket shop ten times, and sweep the twins (needs npm, pip and Maven; ONLY=AWorker for the tests TestCallsOfAWorker...)
-	DDSCTL_CALLS_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestCallsOf($(subst $(COMMA),|,$(ONLY)))' -count=1 -parallel 2 -timeout 210m -v
+	DDSCTL_CALLS_TEST=1 go test ./internal/acceptance -run '^TestCallsOf($(subst $(COMMA),|,$(ONLY)))' -count=1 -parallel 2 -timeout 210m -v
 
 .PHONY: stall-test
 stall-test: setup build ##[unknown] run the tests of `make test` on busy processors, and stop them for 300 ms now and then (PKG=./labs for some; Linux)
@@ -300,11 +300,11 @@ APPS ?= all
 
 .PHONY: apps-test
 apps-test: setup ##[30 min] sweep WordPress, Gitea, Spring Boot and PyMySQL, and repeat the findings (needs micromamba, Maven and pip; APPS=gitea,login for some)
-	DDSCTL_APPS="$(APPS)" go test ./cmd/ddsctl/internal/acceptance -run '^TestRealApplications' -count=1 -timeout 120m -v $(TEST_FLAGS)
+	DDSCTL_APPS="$(APPS)" go test ./internal/acceptance -run '^TestRealApplications' -count=1 -timeout 120m -v $(TEST_FLAGS)
 
 .PHONY: author-test
 author-test: setup ##[1 min] let `ddsctl lab test` find the planted mistakes of a lab and of a program
-	DDSCTL_AUTHOR_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestTheTestOfALab' -count=1 -v
+	DDSCTL_AUTHOR_TEST=1 go test ./internal/acceptance -run '^TestTheTestOfALab' -count=1 -v
 
 # For `make chaos`: SEED determines which process is killed during which command. FIRST=12 ROUNDS=1 repeats only the thirteenth round.
 ROUNDS ?= 20
@@ -313,25 +313,25 @@ FIRST ?= 0
 
 .PHONY: chaos
 chaos: setup ## kill ddsctl, its helpers, containers and a separate engine at random moments (ROUNDS=20 SEED=1; needs root)
-	DDSCTL_CHAOS_ROUNDS="$(ROUNDS)" DDSCTL_CHAOS_SEED="$(SEED)" DDSCTL_CHAOS_FIRST="$(FIRST)" go test ./cmd/ddsctl/internal/acceptance -run '^TestChaos$$' -count=1 -timeout 12h -v
+	DDSCTL_CHAOS_ROUNDS="$(ROUNDS)" DDSCTL_CHAOS_SEED="$(SEED)" DDSCTL_CHAOS_FIRST="$(FIRST)" go test ./internal/acceptance -run '^TestChaos$$' -count=1 -timeout 12h -v
 
 DASHBOARD_LABS = sharded-redis,etcd-cluster,video-thumbnailer
 RUNS ?= bin/dashboard-runs
 
 .PHONY: dashboard-test
 dashboard-test: setup build ##[1 h] do everything to three labs that a curious user does, and judge each frame of the dashboard (LABS=deadlines SEED=2 ONLY=isolate)
-	go test ./cmd/ddsctl/internal/dev/curious -run OnLiveLabs -count=1 -parallel 1 -timeout 5h -v -args -ddsctl "$(abspath $(BIN))" \
+	go test ./internal/dev/curious -run OnLiveLabs -count=1 -parallel 1 -timeout 5h -v -args -ddsctl "$(abspath $(BIN))" \
 		-runs "$(abspath $(RUNS))" -labs "$(or $(LABS),$(DASHBOARD_LABS))" -seed "$(SEED)" -only "$(ONLY)"
 
 .PHONY: faults-test
 faults-test: setup ##[unknown] compare what nodes reach with `ddsctl fault list` during random faults, restarts and scalings (ROUNDS=50 SEED=1; root)
-	DDSCTL_FAULT_ROUNDS="$(ROUNDS)" DDSCTL_FAULT_FIRST="$(SEED)" go test ./cmd/ddsctl/internal/acceptance -run '^TestRandomFaults' -count=1 -timeout 12h -v
+	DDSCTL_FAULT_ROUNDS="$(ROUNDS)" DDSCTL_FAULT_FIRST="$(SEED)" go test ./internal/acceptance -run '^TestRandomFaults' -count=1 -timeout 12h -v
 
 ##@ Test other platforms and installations
 
 .PHONY: install-test
 install-test: setup ##[a few min] install ddsctl with `go install` and a C compiler, and start a lab with it
-	DDSCTL_INSTALL_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestInstall$$' -count=1 -timeout 60m -v
+	DDSCTL_INSTALL_TEST=1 go test ./internal/acceptance -run '^TestInstall$$' -count=1 -timeout 60m -v
 
 .PHONY: module-test
 module-test: setup ##[a few min] use scenarios/ddstest from another Go module, with PostgreSQL and testcontainers-go
@@ -344,7 +344,7 @@ servers-test: setup ##[a few min] send traffic and faults to real servers, compa
 	folder=$$(.ci/tests/client-libraries) && DDSCTL_LIBRARIES=$$folder go test ./scenarios/live -run '^TestHealthyLibrariesLookHealthy$$' -count=1 -timeout 30m -v
 
 # The test exports from the engine in use, and imports into the dockerd that is first on the PATH.
-OFFLINE_TEST = env DDSCTL_OFFLINE_TEST=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestACourseStartsFromAFile' -count=1 -timeout 30m -v
+OFFLINE_TEST = env DDSCTL_OFFLINE_TEST=1 go test ./internal/acceptance -run '^TestACourseStartsFromAFile' -count=1 -timeout 30m -v
 
 .PHONY: offline-test
 offline-test: setup ##[unknown] start labs from the file of `ddsctl image export`, on a separate engine without a network, and from each kind of image store to the other (needs root)
@@ -397,20 +397,20 @@ cluster-test: setup build ##[unknown] try all labs and their exports in that clu
 
 .PHONY: times
 times: ## update the times that lessons show, from the output of ddsctl lab test -o json (REPORTS='FOLDER/*.json')
-	go run ./internal/judge/timing/record internal/judge/timing/measured.json $(REPORTS)
+	go run ./internal/dev/times scenarios/lesson/timing/measured.json $(REPORTS)
 
 .PHONY: examples
 examples: setup ## run the examples of the manual, and update their output and pictures (PAGE=explore for one; needs Chromium)
-	go test ./cmd/ddsctl/internal/acceptance -run '^TestDocuments$$/$(PAGE)' -count=1 -timeout 30m -update
+	go test ./internal/acceptance -run '^TestDocuments$$/$(PAGE)' -count=1 -timeout 30m -update
 	$(MAKE) pictures
 
 .PHONY: pictures
 pictures: ## draw the pictures of the manual from the saved screens (needs no engine)
-	go test ./internal/draw/picture -run '^TestTheManualHasAPicture' -count=1 -update
+	go test ./lib/draw/picture -run '^TestTheManualHasAPicture' -count=1 -update
 
 .PHONY: animation
 animation: setup ## record the README's animation: the dashboard on a live sharded-redis (a minute, on an idle machine without labs)
-	DDSCTL_ANIMATION=1 go test ./cmd/ddsctl/internal/acceptance -run '^TestRecordTheAnimation$$' -count=1
+	DDSCTL_ANIMATION=1 go test ./internal/acceptance -run '^TestRecordTheAnimation$$' -count=1
 	go test ./tui -run '^TestTheAnimation' -count=1
 	$(MAKE) pictures
 

@@ -58,7 +58,7 @@ trap 'rm -f "$log"' EXIT
 
 echo "$(nproc) processors, load $(cut -d ' ' -f 1-3 /proc/loadavg 2>/dev/null || echo unknown); $students students, $seconds s, server killed $kills times"
 DDSCTL_CLASS_STUDENTS=$students DDSCTL_CLASS_SECONDS=$seconds DDSCTL_CLASS_KILLS=$kills \
-	go test ./cmd/ddsctl/internal/acceptance -run '^TestNothingAcknowledgedIsLostUnderLoadNorWhenTheServerIsKilled$' -count=1 -v -timeout 30m >"$log" 2>&1 ||
+	go test ./internal/acceptance -run '^TestNothingAcknowledgedIsLostUnderLoadNorWhenTheServerIsKilled$' -count=1 -v -timeout 30m >"$log" 2>&1 ||
 	{ cat "$log" >&2; exit 1; }
 result=$(grep -o 'class: .*' "$log")
 echo "$result"

@@ -44,7 +44,7 @@ prepare() {
 			cp "$pattern/solution/main.go" "$work/$who/program"
 			build='FROM ddsctl/go\nCOPY main.go /src/\nRUN go build -ldflags="-s -w" -o /program/main /src/main.go\n'
 		else
-			cp "cmd/ddsctl/internal/acceptance/testdata/implement/programs/$lab/Main.java" cmd/ddsctl/internal/learn/implement/support/java/Http.java "$work/$who/program"
+			cp "internal/acceptance/testdata/implement/programs/$lab/Main.java" internal/learn/implement/support/java/Http.java "$work/$who/program"
 			build='FROM ddsctl/java\nCOPY *.java /src/\nRUN javac -d /program/classes /src/*.java\n'
 		fi
 	done

@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 
 [ $# -gt 0 ] || set -- 50 500
 for voters; do
-	log=$(DDSCTL_LECTURE_VOTERS=$voters go test ./cmd/ddsctl/internal/acceptance \
+	log=$(DDSCTL_LECTURE_VOTERS=$voters go test ./internal/acceptance \
 		-run '^TestAHallVotesAtOnceAndTheLabDecides$' -count=1 -v -timeout 30m 2>&1) || { echo "$log" >&2; exit 1; }
 	result=$(grep -o 'lecture: .*' <<<"$log")
 	echo "$result; $(nproc) processors, load $(cut -d ' ' -f 1 /proc/loadavg 2>/dev/null || echo unknown)"

@@ -9,12 +9,11 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
-	"github.com/ddsctl/ddsctl/internal/base/text/term"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/guidetext"
 	"github.com/ddsctl/ddsctl/labs/internal/answerfile"
-	"github.com/ddsctl/ddsctl/labs/internal/book"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/spelling"
 )
 
 // The labs of the book: folders chNN-PATTERN/SLUG, and briefs/NAME. Package book has their order. The folders
@@ -42,13 +41,13 @@ type Entry struct {
 	// Section is the heading of the lab's section in the book.
 	Section string `json:"section,omitempty"`
 	// Terms are the standard terms that the lab teaches.
-	Terms term.List `json:"terms,omitempty"`
+	Terms guidetext.Terms `json:"terms,omitempty"`
 }
 
 // Names returns everything that a search finds the lab by, except for its summary.
 func (e Entry) Names() []string {
 	own := []string{e.Slug, e.Title, e.Pattern, e.Section}
-	return slices.Concat(e.Terms.All(), own, book.OtherNames(e.Slug))
+	return slices.Concat(e.Terms.All(), own, OtherNames(e.Slug))
 }
 
 // Catalogue returns the embedded labs in the order of the book. It reads only the header of each lab.yaml.
@@ -105,7 +104,7 @@ func foldersOf(fsys fs.FS) ([]string, error) {
 		_, err := fs.Stat(fsys, folder+"/"+FormatFile)
 		return err != nil
 	})
-	slices.SortFunc(folders, book.CompareFolders)
+	slices.SortFunc(folders, CompareFolders)
 	return folders, nil
 }
 
@@ -145,7 +144,7 @@ func similarLabs(ref string, slugs []string) (similar []string) {
 	const maxSuggestions = 4
 
 	entries, _ := embeddedEntries() // without them, only names are suggested
-	for _, e := range term.Rank(entries, func(e Entry) term.Match { return term.Named(ref, e.Names()) }) {
+	for _, e := range guidetext.Rank(entries, func(e Entry) guidetext.TermMatch { return guidetext.Named(ref, e.Names()) }) {
 		similar = append(similar, e.Slug)
 	}
 	if len(similar) > 0 {

@@ -6,8 +6,8 @@ import (
 	"io/fs"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // ChangedFiles returns the files in which a copy of a lab differs from the original in the catalogue or the class.

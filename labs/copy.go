@@ -8,11 +8,11 @@ import (
 	"path"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/answerfile"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // learnerCopy describes how a learner's copy differs from the original. The zero value is a complete copy.

@@ -6,9 +6,8 @@ import (
 	"io/fs"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/excerpt"
-	"github.com/ddsctl/ddsctl/internal/base/text/section"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/guidetext"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
 )
 
@@ -25,7 +24,7 @@ func (l *Lab) Guide() string {
 	if err != nil {
 		return fmt.Sprintf("# %s\n\nThe guide cannot be shown: %v.\n", l.Title, err)
 	}
-	text = section.WithPicturesInWords(excerpt.Plain(excerpt.Fill(text, l.currentCode)))
+	text = guidetext.WithPicturesInWords(guidetext.PlainExcerpts(guidetext.FillExcerpts(text, l.currentCode)))
 
 	title, rest, found := strings.Cut(text, "\n")
 	if l.Format == nil || l.Format.Chapter == 0 || !found {
@@ -40,7 +39,7 @@ func (l *Lab) Guide() string {
 
 // currentCode returns an excerpt as the lab's file has it now. For a source of ddsctl, or lines that a learner has
 // removed, it returns the guide's own copy.
-func (l *Lab) currentCode(e excerpt.Excerpt) string {
+func (l *Lab) currentCode(e guidetext.Excerpt) string {
 	if code, err := e.Read(l.File); err == nil {
 		return code
 	}

@@ -9,10 +9,9 @@ import (
 	"path"
 	"path/filepath"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/labs/internal/copier"
-	"github.com/ddsctl/ddsctl/labs/internal/handout"
+	"github.com/ddsctl/ddsctl/labs/internal/classcopy"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
+	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
 // Init copies a lab's files into a folder, where they can be changed. It creates the folder if necessary. An existing
@@ -34,7 +33,7 @@ func InitForLearner(ctx context.Context, ref, dir string) ([]string, error) {
 // files, reference solutions, backups, and what is behind links that leave the folder. The same files always give the
 // same copy. It returns the names of the files in the copy, and of those that it left out.
 func InitForClass(ctx context.Context, from, dir string) (files, omitted []string, err error) {
-	return handout.Write(ctx, from, dir)
+	return classcopy.Write(ctx, from, dir)
 }
 
 func copyLab(ctx context.Context, ref, dir string, forLearner bool) ([]string, error) {
@@ -46,7 +45,7 @@ func copyLab(ctx context.Context, ref, dir string, forLearner bool) ([]string, e
 	if err != nil {
 		return nil, err
 	}
-	if place.inside == nil && copier.Within(target, place.dir) {
+	if place.inside == nil && labfile.Within(target, place.dir) {
 		return nil, hint.Wrap(fmt.Errorf("copy the lab in %s: %s is inside it", place.dir, dir), "choose a folder elsewhere")
 	}
 	var learner learnerCopy
@@ -56,7 +55,7 @@ func copyLab(ctx context.Context, ref, dir string, forLearner bool) ([]string, e
 		}
 	}
 
-	c := &copier.Copier{Dir: target, Omitted: learner.omitted}
+	c := &labfile.Copier{Dir: target, Omitted: learner.omitted}
 	c.Rewrite = func(name string, content []byte) ([]byte, error) {
 		switch {
 		case name == FormatFile && learner.format != nil:

@@ -23,14 +23,13 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/internal/adjust"
 	"github.com/ddsctl/ddsctl/labs/internal/answerfile"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
-	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
@@ -62,7 +61,7 @@ type Lab struct {
 	// Notes inform the user about unexpected behaviour, such as a port that is published only on this machine.
 	Notes []string
 	// Warnings are about keys of the Compose file that have no effect. Notes mentions them as well.
-	Warnings mark.Problems
+	Warnings diag.Problems
 
 	files   fs.FS
 	answers string // name of the answers file, even if the lab.yaml is not used
@@ -95,7 +94,7 @@ func (l *Lab) Plain() bool { return l.Format == nil }
 func (l *Lab) Spec() plan.Spec {
 	spec := plan.Spec{Lab: l.Slug, Source: l.Source, Project: l.Project, Contents: maps.Clone(l.Contents)}
 	if l.teaches() {
-		spec.Project = adjust.ForTeaching(l.Project)
+		spec.Project = ForTeaching(l.Project)
 	}
 	if l.Format != nil {
 		spec.Probes = l.Format.Probes()
@@ -109,7 +108,7 @@ func (l *Lab) Spec() plan.Spec {
 
 // teaches reports whether lab.yaml declares a lab disposable, by that key or by exercises of any kind, or whether the
 // lab is from the catalogue or a class. Otherwise it is a user's own project, which must behave as it does with
-// Compose. Nothing else decides this: other packages read the result through internal/userdata.
+// Compose. Nothing else decides this: other packages read the result through runtime/userdata.
 func (l *Lab) teaches() bool {
 	f := l.Format
 	switch {

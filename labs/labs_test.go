@@ -10,11 +10,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/fixture"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
@@ -158,7 +158,7 @@ func TestAnotherComposeFileHasNoUseForTheLabFile(t *testing.T) {
 func TestALabAndItsComposeFileMustAgree(t *testing.T) {
 	_, err := labs.Open(t.Context(), shop(t, "lab.yaml", "to: db", "to: bd"), labs.Options{})
 	require.ErrorContains(t, err, `lab.yaml:5:25: the lab has no service "bd"; did you mean "db"?`)
-	var problems mark.Problems
+	var problems diag.Problems
 	require.ErrorAs(t, err, &problems)
 }
 

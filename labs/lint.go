@@ -8,13 +8,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/lint"
-	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
 // Finding is one problem or suggestion from Lint.
-type Finding = mark.Problem
+type Finding = diag.Problem
 
 // LintOptions contains checks that this package cannot do itself.
 type LintOptions struct {

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // Migrate converts the lab.yaml of a folder to the current version of the format, and returns the original version. If

@@ -13,13 +13,12 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/consts"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/labs/compose"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/internal/adjust"
 	"github.com/ddsctl/ddsctl/labs/internal/answerfile"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 )
 
@@ -171,7 +170,7 @@ func (p location) open(ctx context.Context, options Options) (*Lab, error) {
 	}
 	lab.Project, lab.Contents, lab.Notes, lab.Warnings = loaded.Project, loaded.Contents, loaded.Notes, loaded.Warnings
 	lab.composeInputs = loaded.Files
-	adjust.TagVariantImages(ctx, lab.Project, lab.Variant, plain, settings)
+	TagVariantImages(ctx, lab.Project, lab.Variant, plain, settings)
 	lab.Slug = cmp.Or(lab.Slug, loaded.OwnName)
 	lab.Title = lab.Slug
 	if lab.Format != nil {
@@ -186,8 +185,8 @@ func (p location) open(ctx context.Context, options Options) (*Lab, error) {
 		}
 	}
 	if lab.Format != nil && p.inside == nil {
-		adjust.LabelTaskFiles(lab.Project, lab.Format, lab.Source, lab.files)
-		adjust.LimitPrograms(lab.Project, lab.Format, lab.Source, lab.ChangedFiles)
+		LabelTaskFiles(lab.Project, lab.Format, lab.Source, lab.files)
+		LimitPrograms(lab.Project, lab.Format, lab.Source, lab.ChangedFiles)
 	}
 	if lab.IsBrief() && lab.Contents != nil {
 		lab.addLibrary()

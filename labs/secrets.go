@@ -1,7 +1,7 @@
 package labs
 
 import (
-	"github.com/ddsctl/ddsctl/internal/base/text/redact"
+	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 

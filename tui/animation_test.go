@@ -15,17 +15,17 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/packed"
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/internal/judge/experiment"
-	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/trylist"
+	"github.com/ddsctl/ddsctl/lib/userfile"
+	"github.com/ddsctl/ddsctl/lib/zstdfile"
+	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/tui/record"
 )
 
 // ofAnimation returns one of the files that `make animation` saves.
 func ofAnimation(t *testing.T, extension string) []byte {
-	file, err := packed.Open("../testdata/screens/dashboard"+extension+".zst", userfile.Recording)
+	file, err := zstdfile.Open("../testdata/screens/dashboard"+extension+".zst", userfile.Recording)
 	require.NoError(t, err)
 	defer func() { _ = file.Close() }()
 	content, err := io.ReadAll(file)

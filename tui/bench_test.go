@@ -7,7 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
-	"github.com/ddsctl/ddsctl/tui/synth"
+	"github.com/ddsctl/ddsctl/tui/internal/synth"
 )
 
 // BenchmarkFrame measures a whole frame of 200 by 60 cells, including escape sequences. The lab has a hundred nodes and

@@ -8,12 +8,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/draw/card"
-	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/draw/card"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
+	"github.com/ddsctl/ddsctl/tui/internal/synth"
 	"github.com/ddsctl/ddsctl/tui/record"
-	"github.com/ddsctl/ddsctl/tui/synth"
 )
 
 var shardIsDown = format.Moment{When: []string{"state{node=redis-2, state=down} == 1"}, Mark: "redis-2",

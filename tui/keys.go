@@ -5,11 +5,11 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/jobcontrol"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
+	"github.com/ddsctl/ddsctl/lib/terminal"
 	"github.com/ddsctl/ddsctl/tui/internal/command"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
 	"github.com/ddsctl/ddsctl/tui/internal/overlay"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
 // press passes a key or a paste to the open window, to the page's prompt, or else to the bindings.
@@ -81,15 +81,15 @@ func (m *Model) words() []command.Word {
 		word(undo, keymap.Commands, "undo"),
 		word(m.lab.Actions.HealAll, keymap.Commands, "heal"),
 		word(m.lab.Feed.Toggle, keymap.Lab, "freeze"),
-		word(async.Change(func() { m.screen.Still = !m.screen.Still }), keymap.Nothing, "motion"),
-		word(async.Change(m.help), keymap.Nothing, "help"),
+		word(screen.Change(func() { m.screen.Still = !m.screen.Still }), keymap.Nothing, "motion"),
+		word(screen.Change(m.help), keymap.Nothing, "help"),
 		word(m.quitInTurn, keymap.Nothing, "quit", "q", "exit"),
 	}
 	for _, name := range []string{"dark", "light", "none"} {
-		words = append(words, word(async.Change(func() { m.screen.Look.Choose(name) }), keymap.Nothing, "theme "+name))
+		words = append(words, word(screen.Change(func() { m.screen.Look.Choose(name) }), keymap.Nothing, "theme "+name))
 	}
 	for _, kind := range pages {
-		words = append(words, word(async.Change(func() { m.tabs.Open(kind.Name) }), keymap.Lab, kind.Name))
+		words = append(words, word(screen.Change(func() { m.tabs.Open(kind.Name) }), keymap.Lab, kind.Name))
 	}
 	return words
 }
@@ -119,7 +119,7 @@ func (m *Model) quitInTurn() tea.Cmd {
 
 // suspend returns to the shell. It waits for changes, because they hold a lock that other commands need.
 func (m *Model) suspend() tea.Cmd {
-	if !jobcontrol.Available() {
+	if !terminal.CanSuspend() {
 		m.screen.Note = "there is no shell that could resume the dashboard; q quits"
 		return nil
 	}

@@ -8,11 +8,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/faultword"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/synth"
+	"github.com/ddsctl/ddsctl/tui/internal/synth"
 )
 
 func TestEachFaultOfTheMenuIsDescribedInASmallTerminal(t *testing.T) {
@@ -24,9 +23,9 @@ func TestEachFaultOfTheMenuIsDescribedInASmallTerminal(t *testing.T) {
 	for _, a := range m.lab.Actions.Lines().Faults("redis-2", m.lab.Feed.Snapshot.Links) {
 		spec, _ := fault.Parse(a.Args[2:])
 		label, _, _ := strings.Cut(a.Title, " --")
-		about := faultword.Describe(spec.Kind, a.Args[len(a.Args)-1], spec.Params)
+		about := fault.DescribeKind(spec.Kind, a.Args[len(a.Args)-1], spec.Params)
 		require.NotEmpty(t, about, "add %s to the package faultword", a.Title)
-		require.NotEmpty(t, faultword.Synonyms(spec.Kind), "add synonyms of %s to the package faultword", a.Title)
+		require.NotEmpty(t, fault.Synonyms(spec.Kind), "add synonyms of %s to the package faultword", a.Title)
 		if strings.Contains(m.plain(), "more of this kind") {
 			press(m, "right")
 		}

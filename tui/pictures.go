@@ -9,12 +9,12 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/picture"
+	"github.com/ddsctl/ddsctl/lib/draw/picture"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/control"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
-	"github.com/ddsctl/ddsctl/tui/internal/save"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
 // shoot saves the screen in the current folder, as a PNG or SVG file.
@@ -22,7 +22,7 @@ func (m *Model) shoot(suffix string) tea.Cmd {
 	canvas, look, project := m.Frame(), m.screen.Look.Theme, m.lab.Project()
 	m.screen.Release() // the next frame must not change the picture
 
-	return save.Files(m.screen, project, save.File{Suffix: suffix, Write: func(w io.Writer) error {
+	return screen.SaveFiles(m.screen, project, screen.SavedFile{Suffix: suffix, Write: func(w io.Writer) error {
 		if suffix == ".svg" {
 			return picture.SVG(w, canvas, look, "ddsctl dash "+project)
 		}
@@ -40,7 +40,7 @@ func (m *Model) film() tea.Cmd {
 		m.screen.Note = "there is nothing to save yet"
 		return nil
 	}
-	m.screen.Note = "saving an animation of the last " + figure.Duration(past[len(past)-1].Time.Sub(past[0].Time))
+	m.screen.Note = "saving an animation of the last " + numfmt.Duration(past[len(past)-1].Time.Sub(past[0].Time))
 
 	live := m.lab.Feed.Session
 	o := Options{Theme: m.screen.Look.Options(), Commander: m.services.Queue.Commander}
@@ -51,7 +51,7 @@ func (m *Model) film() tea.Cmd {
 	}
 
 	ctx, width, height, arrange := m.services.Context, m.screen.Width, m.screen.Height, m.duplicate()
-	return save.Files(m.screen, live.Project, save.File{Suffix: ".gif", Write: func(w io.Writer) error {
+	return screen.SaveFiles(m.screen, live.Project, screen.SavedFile{Suffix: ".gif", Write: func(w io.Writer) error {
 		var film picture.Film
 		err := unseen(ctx, o, width, height, len(past), func(other *Model, taken iter.Seq2[time.Time, error]) error {
 			for at, err := range filmed(other.lab.Feed, taken) {

@@ -8,7 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/tui/synth"
+	"github.com/ddsctl/ddsctl/tui/internal/synth"
 )
 
 // atPrompt returns a dashboard with a lesson that asks again and again, and the lines that it has got.

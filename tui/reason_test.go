@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/draw/theme"
+	"github.com/ddsctl/ddsctl/lib/draw/theme"
 )
 
 func TestSelectingAMarkedNodeShowsTheReason(t *testing.T) {

@@ -10,12 +10,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/quote"
-	"github.com/ddsctl/ddsctl/internal/draw/theme"
+	"github.com/ddsctl/ddsctl/lib/draw/theme"
+	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
+	"github.com/ddsctl/ddsctl/tui/internal/synth"
 	"github.com/ddsctl/ddsctl/tui/record"
-	"github.com/ddsctl/ddsctl/tui/synth"
 )
 
 // body returns the frame without its first and last line.

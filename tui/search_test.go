@@ -7,8 +7,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/tui/internal/synth"
 	"github.com/ddsctl/ddsctl/tui/pane"
-	"github.com/ddsctl/ddsctl/tui/synth"
 )
 
 func TestMatchesAreVisitedAmongTheirNeighbours(t *testing.T) {

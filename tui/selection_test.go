@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/synth"
+	"github.com/ddsctl/ddsctl/tui/internal/synth"
 )
 
 func TestTheViewAndTheKeysStayWhenANodeIsKilledInASmallTerminal(t *testing.T) {

@@ -2,7 +2,7 @@
 const js = require("@eslint/js");
 const globals = require("globals");
 
-const pages = ["scenarios/class/server/page/*.js", "cmd/ddsctl/internal/learn/lecture/hall/page/*.js", ".ci/site/assets/*.js"];
+const pages = ["internal/class/server/page/*.js", "internal/lecture/web/page/*.js", ".ci/site/assets/*.js"];
 
 module.exports = [
   js.configs.recommended,

@@ -1,4 +1,4 @@
-# The settings for Zensical. `make site` copies this file beside the pages and generated.yml, which cmd/ddsctl/internal/dev/site writes.
+# The settings for Zensical. `make site` copies this file beside the pages and generated.yml, which internal/dev/site writes.
 INHERIT: generated.yml
 site_name: ddsctl
 docs_dir: pages

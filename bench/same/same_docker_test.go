@@ -7,14 +7,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/enginetest"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
 	"github.com/ddsctl/ddsctl/runtime/supply"
 )
 
 // TestWhatDockerComposeMakesDdsctlMakesToo starts every project in testdata with both programs.
 func TestWhatDockerComposeMakesDdsctlMakesToo(t *testing.T) {
-	if enginetest.Skipped() {
+	if ostest.SkipsEngine() {
 		t.Skip("needs a container engine")
 	}
 	client, err := docker.New(t.Context(), docker.Options{})

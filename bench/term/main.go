@@ -17,9 +17,9 @@ import (
 	"github.com/klauspost/compress/gzip"
 	"golang.org/x/sync/errgroup"
 
-	"github.com/ddsctl/ddsctl/scenarios/class"
-	"github.com/ddsctl/ddsctl/scenarios/class/secret"
-	"github.com/ddsctl/ddsctl/scenarios/class/store"
+	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/secret"
+	"github.com/ddsctl/ddsctl/internal/class/store"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 

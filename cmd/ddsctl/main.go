@@ -5,7 +5,7 @@ package main
 import (
 	"os"
 
-	"github.com/ddsctl/ddsctl/cmd/ddsctl/internal/cli"
+	"github.com/ddsctl/ddsctl/internal/cli"
 )
 
 func main() {

@@ -131,7 +131,7 @@ func eachReleasedRoute(t *testing.T, check func(name string, service router, pat
 		for folder, patterns := range routes {
 			name, ours := strings.CutPrefix(folder, "images/node/")
 			if !ours {
-				continue // scenarios/class/server has its own test
+				continue // internal/class/server has its own test
 			}
 			service, ok := served[name].(router)
 			require.True(t, ok, "%s has no routes", folder)

@@ -16,8 +16,8 @@ import (
 	"github.com/compose-spec/compose-go/v2/loader"
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
+	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
 // envFiles is the variable with which Docker Compose's command line replaces .env. compose-go has no name for it.
@@ -117,7 +117,7 @@ func (l *loading) plainText(file string) error {
 	if err != nil {
 		return err
 	}
-	text, err := mark.Text(l.shown(file), data)
+	text, err := diag.Text(l.shown(file), data)
 	if err == nil && !bytes.HasSuffix(data, text) {
 		err = fmt.Errorf("%s is UTF-16: save the file with the encoding UTF-8", l.shown(file))
 	}

@@ -29,11 +29,11 @@ import (
 	"github.com/sirupsen/logrus"
 	"go.yaml.in/yaml/v4"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/internal/yamlsize"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
@@ -94,7 +94,7 @@ type Loaded struct {
 	// include the Warnings.
 	Notes []string
 	// Warnings are about keys and values that are accepted without effect.
-	Warnings mark.Problems
+	Warnings diag.Problems
 	// Files are the absolute paths of the files on disk that were read, and of the optional ones that are missing.
 	Files []string
 }
@@ -107,7 +107,7 @@ func Names() []string {
 // ErrNone means that a folder has no Compose file.
 var ErrNone = errors.New("no Compose file")
 
-// Load loads a project. Errors in its files are returned as mark.Problems. It returns as soon as ctx ends, although
+// Load loads a project. Errors in its files are returned as diag.Problems. It returns as soon as ctx ends, although
 // compose-go goes on in the background.
 func Load(ctx context.Context, in Input, options Options) (*Loaded, error) {
 	return stoppable.Call(ctx, func() (*Loaded, error) {
@@ -130,7 +130,7 @@ func loadFiles(ctx context.Context, in Input, options Options) (*Loaded, error) 
 	l := &loading{in: in, options: options, folder: folder, unset: map[string]bool{},
 		parsed: map[string]*parsedFile{}, bases: map[*yaml.Node]*parsedFile{}, variables: map[string][]byte{}}
 	l.meter = &yamlsize.Meter[*yaml.Node]{Parts: l.parts, Limit: userfile.ComposeEntries}
-	l.walker = &walker{surface: newSurface(), places: map[string]place{}, source: mark.NewSource(in.Dir, nil), fill: l.substituted, trust: options.Trust,
+	l.walker = &walker{surface: newSurface(), places: map[string]place{}, source: diag.NewSource(in.Dir, nil), fill: l.substituted, trust: options.Trust,
 		meter: l.meter}
 	if err := l.choose(); err != nil {
 		return nil, err
@@ -191,7 +191,7 @@ func (l *loading) details() (types.ConfigDetails, error) {
 		if err != nil {
 			return details, fmt.Errorf("read the Compose file: %w", err)
 		}
-		if data, err = mark.Text(l.shown(name), data); err != nil {
+		if data, err = diag.Text(l.shown(name), data); err != nil {
 			return details, err
 		}
 		details.ConfigFiles = append(details.ConfigFiles, types.ConfigFile{Filename: l.folder.absolute(name), Content: data})
@@ -258,7 +258,7 @@ func (l *loading) placed(err error) error {
 	if best == "" {
 		return fmt.Errorf("load the Compose project in %s: %w", l.in.Dir, err)
 	}
-	return mark.Problems{l.walker.places[best].problem(best, "%s", text)}.Err()
+	return diag.Problems{l.walker.places[best].problem(best, "%s", text)}.Err()
 }
 
 // reference returns the path at which a service refers to the name in found, or else that of the service. It returns ""
@@ -315,7 +315,7 @@ func (l *loading) finish(project *types.Project) (*Loaded, error) {
 		return nil, err
 	}
 	l.warnUnset()
-	l.walker.warnings = append(l.walker.warnings, l.misplacedSpaces(mark.Warning)...)
+	l.walker.warnings = append(l.walker.warnings, l.misplacedSpaces(diag.Warning)...)
 	l.noteWarnings()
 	slices.Sort(l.notes)
 	return &Loaded{Project: project, OwnName: l.own, Contents: contents, Notes: l.notes, Warnings: l.walker.warnings,
@@ -353,7 +353,7 @@ func (l *loading) contents(project *types.Project) (map[string][]byte, error) {
 		data, err := readFile(file)
 		if err != nil {
 			at := l.walker.at(kind+"."+name+".file", kind+"."+name)
-			return mark.Problems{at.problem(kind+"."+name, "%s", err)}.Err()
+			return diag.Problems{at.problem(kind+"."+name, "%s", err)}.Err()
 		}
 		contents[kind+"/"+name] = data
 		l.checkLineEndings(l.walker.at(kind+"."+name+".file", kind+"."+name), kind+"."+name, file, data)
@@ -370,7 +370,7 @@ func (l *loading) contents(project *types.Project) (map[string][]byte, error) {
 				data, err := readFile(project.RelativePath(file))
 				if err != nil {
 					key := "services." + name + ".security_opt"
-					return nil, mark.Problems{l.walker.at(key+"="+option, key).problem(key, "%s", err)}.Err()
+					return nil, diag.Problems{l.walker.at(key+"="+option, key).problem(key, "%s", err)}.Err()
 				}
 				contents[plan.SeccompKey(file)] = data
 			}

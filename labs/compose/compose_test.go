@@ -11,10 +11,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/labs/compose"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 )
 
 // folder creates a folder with files. The arguments are pairs of names and contents.
@@ -146,7 +146,7 @@ func TestWhatIsNotSupportedIsRefusedByNameAndLine(t *testing.T) {
 		}
 		for _, trust := range []bool{false, true} {
 			_, err := load(t, folder(t, map[string]string{"compose.yaml": "# first line\n" + text}), compose.Options{Trust: trust})
-			var problems mark.Problems
+			var problems diag.Problems
 			require.ErrorAs(t, err, &problems, key.Path)
 			require.Equal(t, len(words)+1, problems[0].Line, key.Path)
 			require.Contains(t, problems[0].Text, words[len(words)-1]+" is not supported: "+key.Note)
@@ -287,7 +287,7 @@ func TestALabCannotReachBeyondItselfUnlessItIsTrusted(t *testing.T) {
 
 			_, err := load(t, dir, compose.Options{})
 			require.ErrorContains(t, err, test.want)
-			var problems mark.Problems
+			var problems diag.Problems
 			require.ErrorAs(t, err, &problems)
 			require.Positive(t, problems[0].Line, "it has a place")
 			if strings.Contains(err.Error(), "refused unless the lab is trusted") {

@@ -10,15 +10,15 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/paths"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
+	"github.com/ddsctl/ddsctl/lib/paths"
 )
 
 // confining checks a loaded project for what an untrusted lab may not do, and for unsupported values of supported keys.
 type confining struct {
 	*loading
 	project  *types.Project
-	problems mark.Problems
+	problems diag.Problems
 	trustful bool // trusting the lab would remove a problem
 }
 

@@ -12,9 +12,9 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 	"github.com/ddsctl/ddsctl/labs/compose"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 )
 
 // reference returns the folder of the specification's reference implementation, whose module contains examples.
@@ -65,7 +65,7 @@ func TestTheExamplesOfTheReferenceAreLoadedOrRefusedByLine(t *testing.T) {
 			}
 			return nil
 		}
-		var problems mark.Problems
+		var problems diag.Problems
 		require.True(t, errors.As(err, &problems), "%s: refused without a line: %v", name, err)
 		refused = append(refused, filepath.ToSlash(name))
 		for _, p := range problems {

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/internal/base/system/paths"
+	"github.com/ddsctl/ddsctl/lib/paths"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // folder is the project's folder, from which files are read and to which they are confined.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 	"github.com/ddsctl/ddsctl/labs/compose"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 )
 
 // mounted loads a project in dir that mounts a path, and returns what the engine would be asked to mount.

@@ -18,13 +18,13 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"go.yaml.in/yaml/v4"
 
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
 )
 
 // parsedFile is a Compose file whose keys have been checked.
 type parsedFile struct {
 	data      []byte
-	source    *mark.Source
+	source    *diag.Source
 	documents []*yaml.Node
 	services  map[string]definition // that `extends` can name: its own, and those that it includes
 	open      bool                  // it is being walked
@@ -47,7 +47,7 @@ const (
 func (l *loading) walk(name string, data []byte, dir string, role role) error {
 	file, known := l.parsed[l.folder.absolute(name)]
 	if !known {
-		l.walker.source = mark.NewSource(l.shown(name), data)
+		l.walker.source = diag.NewSource(l.shown(name), data)
 		file = &parsedFile{data: data, source: l.walker.source, documents: l.walker.parse(data),
 			services: map[string]definition{}, extended: map[string]bool{}}
 		l.parsed[l.folder.absolute(name)] = file
@@ -189,7 +189,7 @@ func child(mapping *yaml.Node, key string) *yaml.Node {
 }
 
 // follow checks that a file may be read, and checks its keys if it is a Compose file.
-func (l *loading) follow(source *mark.Source, dir string, ref reference) error {
+func (l *loading) follow(source *diag.Source, dir string, ref reference) error {
 	l.walker.source = source
 	name := l.substituted(ref.node.Value)
 	switch {
@@ -294,7 +294,7 @@ func (l *loading) warnUnset() {
 			if found := use.FindSubmatchIndex(file.Content); found != nil {
 				before := file.Content[:found[2]]
 				column := utf8.RuneCount(before[bytes.LastIndexByte(before, '\n')+1:]) + 1
-				at = place{mark.NewSource(file.Filename, file.Content), bytes.Count(before, []byte("\n")) + 1, column, found[3] - found[2]}
+				at = place{diag.NewSource(file.Filename, file.Content), bytes.Count(before, []byte("\n")) + 1, column, found[3] - found[2]}
 				break
 			}
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs/compose"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
 )
 
 // withoutEffect uses every ignored key of the table, each in a line of its own.
@@ -69,8 +69,8 @@ func TestWhatHasNoEffectIsToldWithItsLine(t *testing.T) {
 		}
 		checked++
 		word := key.Path[strings.LastIndex(key.Path, ".")+1:]
-		require.True(t, slices.ContainsFunc(loaded.Warnings, func(w mark.Problem) bool {
-			return w.Severity == mark.Warning && strings.Contains(lines[w.Line-1], word+":") && strings.HasSuffix(w.Text, word+" has no effect: "+key.Note)
+		require.True(t, slices.ContainsFunc(loaded.Warnings, func(w diag.Problem) bool {
+			return w.Severity == diag.Warning && strings.Contains(lines[w.Line-1], word+":") && strings.HasSuffix(w.Text, word+" has no effect: "+key.Note)
 		}), "%s: %v", key.Path, loaded.Warnings)
 	}
 	require.Len(t, loaded.Warnings, checked+2, "pull_policy and deploy.mode")

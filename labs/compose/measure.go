@@ -7,10 +7,9 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/labs/internal/spaces"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/internal/yamlsize"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // measure adds a file to the size of the project, before compose-go expands anything in it.
@@ -94,9 +93,9 @@ func (f *parsedFile) define(root *yaml.Node) {
 }
 
 // misplacedSpaces returns a problem for each no-break space, or one of its kin, next to the structure of a file.
-func (l *loading) misplacedSpaces(severity mark.Severity) (problems mark.Problems) {
+func (l *loading) misplacedSpaces(severity diag.Severity) (problems diag.Problems) {
 	for _, file := range l.parsed {
-		for found := range spaces.Misplaced(file.data) {
+		for found := range diag.MisplacedSpace(file.data) {
 			problem := file.source.Problem(found.Line, found.Column, 1, "there is %s", found)
 			problem.Severity = severity
 			problems = append(problems, problem)
@@ -107,19 +106,19 @@ func (l *loading) misplacedSpaces(severity mark.Severity) (problems mark.Problem
 
 // withSpaces adds those problems to an error, because they can be its cause.
 func (l *loading) withSpaces(err error) error {
-	var problems mark.Problems
+	var problems diag.Problems
 	placed := errors.As(err, &problems)
 	marked := map[string]bool{}
-	line := func(p mark.Problem) string { return mark.Problem{File: p.File, Line: p.Line}.Place() }
+	line := func(p diag.Problem) string { return diag.Problem{File: p.File, Line: p.Line}.Place() }
 	for _, p := range problems {
 		marked[line(p)] = true
 	}
-	more := slices.DeleteFunc(l.misplacedSpaces(mark.Error), func(p mark.Problem) bool { return marked[line(p)] })
+	more := slices.DeleteFunc(l.misplacedSpaces(diag.Error), func(p diag.Problem) bool { return marked[line(p)] })
 	switch {
 	case len(more) == 0:
 		return err
 	case !placed:
-		problems = mark.Problems{{File: cmp.Or(l.in.Shown, l.in.Dir), Severity: mark.Error, Text: err.Error()}}
+		problems = diag.Problems{{File: cmp.Or(l.in.Shown, l.in.Dir), Severity: diag.Error, Text: err.Error()}}
 	}
 	return append(more, problems...).Err()
 }

@@ -7,8 +7,8 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/extension"
 	"github.com/ddsctl/ddsctl/labs/compose"
+	"github.com/ddsctl/ddsctl/runtime/extension"
 )
 
 // replacing loads a project in which the file new replaces another one, and returns its service web.

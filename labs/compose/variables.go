@@ -14,7 +14,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"go.yaml.in/yaml/v4"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // growth returns how many bytes variables can add to a text of a Compose file. A text that is only the name of a variable

@@ -14,19 +14,19 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/internal/yamlsize"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/lib/spelling"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // place is a position in a file.
 type place struct {
-	source              *mark.Source
+	source              *diag.Source
 	line, column, width int
 }
 
-func (p place) problem(field, format string, args ...any) mark.Problem {
+func (p place) problem(field, format string, args ...any) diag.Problem {
 	problem := p.source.Problem(p.line, p.column, p.width, format, args...)
 	problem.Field = field
 	return problem
@@ -60,11 +60,11 @@ func newSurface() *surface {
 // line numbers.
 type walker struct {
 	surface  *surface
-	problems mark.Problems
-	warnings mark.Problems    // about keys and values without effect
+	problems diag.Problems
+	warnings diag.Problems    // about keys and values without effect
 	places   map[string]place // by path with names, such as services.web.privileged; the last file wins
 	meter    *yamlsize.Meter[*yaml.Node]
-	source   *mark.Source
+	source   *diag.Source
 	fill     func(text string) string // with variables replaced
 	trust    bool                     // large ranges of ports are allowed
 }
@@ -185,7 +185,7 @@ func (w *walker) mapping(node *yaml.Node, pattern, path string) {
 
 func (w *walker) warn(at place, path, format string, args ...any) {
 	warning := at.problem(path, format, args...)
-	warning.Severity = mark.Warning
+	warning.Severity = diag.Warning
 	w.warnings = append(w.warnings, warning)
 }
 

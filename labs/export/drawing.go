@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/draw/machine"
+	"github.com/ddsctl/ddsctl/lib/draw/layout"
 )
 
 // arrow returns the ends of a link in the direction of the work, and the text on its arrow.
@@ -39,7 +39,7 @@ func mermaid(g Graph) string {
 		fmt.Fprintf(&b, "  %s%s\"%s\"%s\n", ids[n.Name], shape[0], text, shape[1])
 	}
 	for i, names := range g.groups() {
-		fmt.Fprintf(&b, "  subgraph m%d[\"%s\"]\n", i, machine.Title)
+		fmt.Fprintf(&b, "  subgraph m%d[\"%s\"]\n", i, layout.MachineTitle)
 		for _, name := range names {
 			fmt.Fprintf(&b, "    %s\n", ids[name])
 		}
@@ -95,7 +95,7 @@ func dot(g Graph) string {
 		fmt.Fprintf(&b, "  %s [label=%s%s];\n", quoted(n.Name), quoted(text), extra)
 	}
 	for i, names := range g.groups() {
-		fmt.Fprintf(&b, "  subgraph cluster_%d { label=%s;", i, quoted(machine.Title))
+		fmt.Fprintf(&b, "  subgraph cluster_%d { label=%s;", i, quoted(layout.MachineTitle))
 		for _, name := range names {
 			fmt.Fprintf(&b, " %s;", quoted(name))
 		}

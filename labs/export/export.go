@@ -13,10 +13,10 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/internal/draw/machine"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/export/manifest"
+	"github.com/ddsctl/ddsctl/labs/export/internal/manifest"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/draw/layout"
 )
 
 // Format is an output format.
@@ -116,9 +116,9 @@ func GraphOf(lab *labs.Lab) Graph {
 }
 
 func findMachines(lab *labs.Lab, nodes []Node) {
-	members := make([]machine.Member, len(nodes))
+	members := make([]layout.MachineMember, len(nodes))
 	for i, n := range nodes {
-		members[i] = machine.Member{Name: n.Name, Declared: lab.Service(n.Name).Machine}
+		members[i] = layout.MachineMember{Name: n.Name, Declared: lab.Service(n.Name).Machine}
 		if n.Outside && n.Name == format.ClientName {
 			members[i].Declared = n.Name
 		}
@@ -126,7 +126,7 @@ func findMachines(lab *labs.Lab, nodes []Node) {
 			members[i].NetworkOf = owner
 		}
 	}
-	words := machine.Of(members)
+	words := layout.Machines(members)
 	for i, n := range nodes {
 		nodes[i].Machine = words[n.Name]
 	}

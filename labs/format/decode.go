@@ -2,7 +2,7 @@ package format
 
 import "github.com/ddsctl/ddsctl/labs/strict"
 
-// Decode reads a lab.yaml. name is the prefix of error messages. The error lists all problems: mark.Problems.
+// Decode reads a lab.yaml. name is the prefix of error messages. The error lists all problems: diag.Problems.
 // It does not read the file that Answers names: labs.Open does.
 func Decode(name string, data []byte) (*Lab, error) {
 	if err := tooNew(name, data); err != nil {

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 )
@@ -135,7 +135,7 @@ func TestEveryMistakeIsNamedWithItsPlace(t *testing.T) {
 			require.Equal(t, 1, strings.Count(whole, test.old), "the line to replace stands there once")
 			_, err := format.Decode("lab.yaml", []byte(strings.Replace(whole, test.old, test.new, 1)))
 			require.ErrorContains(t, err, test.want)
-			var problems mark.Problems
+			var problems diag.Problems
 			require.ErrorAs(t, err, &problems)
 			for _, p := range problems {
 				if !strings.Contains(p.Place()+": "+p.Text, test.want) {

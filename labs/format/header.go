@@ -5,9 +5,9 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/internal/base/text/term"
+	"github.com/ddsctl/ddsctl/labs/guidetext"
 	"github.com/ddsctl/ddsctl/labs/strict"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // Header is the part of a lab.yaml that lists of labs show.
@@ -20,8 +20,8 @@ type Header struct {
 	// ShortPath reports whether the lab is on the short path of `ddsctl learn`.
 	ShortPath bool `yaml:"short_path"`
 	// Section and Terms are what a search finds the lab by.
-	Section string    `yaml:"section"`
-	Terms   term.List `yaml:"terms"`
+	Section string          `yaml:"section"`
+	Terms   guidetext.Terms `yaml:"terms"`
 }
 
 // ReadHeader parses only the keys of the header, wherever they are in the file. It is much faster than Decode and does

@@ -1,6 +1,6 @@
 // Package format reads lab.yaml, which contains everything about a lab that Compose cannot express.
 //
-//	lab, err := format.Decode("lab.yaml", data)  // err is mark.Problems: file, line, column, the line, the nearest key
+//	lab, err := format.Decode("lab.yaml", data)  // err is diag.Problems: file, line, column, the line, the nearest key
 //	err = lab.CheckNames(services)               // the services of the Compose file
 //	schema, err := format.Schema()               // JSON Schema, for editors
 //

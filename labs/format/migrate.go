@@ -7,9 +7,9 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/strict"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // steps convert the text of a lab.yaml from the version that is their index to the next one. If a change of the format
@@ -84,7 +84,7 @@ func tooNew(name string, data []byte) error {
 		if known := fmt.Sprint(Version); len(number) < len(known) || len(number) == len(known) && number <= known {
 			return nil
 		}
-		return mark.Problems{mark.NewSource(name, data).Problem(i+1, found[2]+1, len(number),
+		return diag.Problems{diag.NewSource(name, data).Problem(i+1, found[2]+1, len(number),
 			"version is %s, but this ddsctl supports labs up to version %d: update ddsctl", number, Version)}.Err()
 	}
 	return nil

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/labs/series"
 	"github.com/ddsctl/ddsctl/labs/strict"
 	"github.com/ddsctl/ddsctl/labs/workload"
 )

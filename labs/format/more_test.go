@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/property"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/lib/property"
 )
 
 func services() map[string]format.ComposeService {
@@ -152,7 +152,7 @@ func FuzzDecode(f *testing.F) {
 			_ = lab.Probes()
 			return
 		}
-		problems, ok := err.(mark.Problems) //nolint:errorlint // it is promised to be just that
+		problems, ok := err.(diag.Problems) //nolint:errorlint // it is promised to be just that
 		if !ok || len(problems) == 0 {
 			t.Fatalf("%T: %v", err, err)
 		}

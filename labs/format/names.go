@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/namecheck"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
+	"github.com/ddsctl/ddsctl/labs/namecheck"
 	"github.com/ddsctl/ddsctl/labs/strict"
 )
 
@@ -20,7 +20,7 @@ type ComposeService struct {
 }
 
 // CheckNames checks the names of services, nodes and workloads without which the lab cannot be loaded. The linter also
-// checks those in faults and expectations. The error is mark.Problems.
+// checks those in faults and expectations. The error is diag.Problems.
 func (l *Lab) CheckNames(services map[string]ComposeService) error {
 	c := &check{Places: l.places}
 	c.names(l, services, namecheck.In("", l))
@@ -93,6 +93,6 @@ func (l *Lab) inVariant(m namecheck.Mistake) bool {
 }
 
 // Problem returns a problem at a path of the file, for checks outside this package.
-func (l *Lab) Problem(path, format string, args ...any) mark.Problem {
+func (l *Lab) Problem(path, format string, args ...any) diag.Problem {
 	return l.places.Problem(path, format, args...)
 }

@@ -13,7 +13,7 @@ import (
 
 	"github.com/invopop/jsonschema"
 
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
 )
 
 // Sealed texts in a lab.yaml are hidden, but not protected: the file contains everything that is needed to open them,
@@ -171,7 +171,7 @@ func (l *Lab) openHints() error {
 				}
 				text, err := Secret{h.Text}.Open(e.ID)
 				if err != nil {
-					return mark.Problems{l.Problem(fmt.Sprintf("exercises[%d].%s[%d].text", i, key, j), "%s", err)}.Err()
+					return diag.Problems{l.Problem(fmt.Sprintf("exercises[%d].%s[%d].text", i, key, j), "%s", err)}.Err()
 				}
 				hints[j].Text = text
 				l.sealedHints = append(l.sealedHints, [2]int{i, first + j})

@@ -3,7 +3,7 @@ package format
 import (
 	"fmt"
 
-	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/labs/series"
 	"github.com/ddsctl/ddsctl/labs/strict"
 )
 

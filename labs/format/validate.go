@@ -9,18 +9,18 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/paths"
-	"github.com/ddsctl/ddsctl/internal/egress"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/strict"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/paths"
+	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 )
 
 // check collects the problems of a decoded Lab.
 type check struct {
 	*strict.Places
-	problems mark.Problems
+	problems diag.Problems
 }
 
 func (c *check) add(path, format string, args ...any) {

@@ -6,8 +6,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/namecheck"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
+	"github.com/ddsctl/ddsctl/labs/namecheck"
 	"github.com/ddsctl/ddsctl/labs/strict"
 )
 
@@ -45,7 +45,7 @@ func (c *check) personal(at string, e Exercise) {
 // drawn checks a question with some values of its parameters. It returns false if there is no such question.
 func (c *check) drawn(at string, e Exercise, values map[string]string) (Exercise, bool) {
 	e, err := e.With(values)
-	if problems, ok := errors.AsType[mark.Problems](err); ok {
+	if problems, ok := errors.AsType[diag.Problems](err); ok {
 		for _, p := range problems {
 			c.add(strict.Join(at, "number."+p.Field), "%s", p.Text)
 		}
@@ -58,7 +58,7 @@ func (c *check) drawn(at string, e Exercise, values map[string]string) (Exercise
 }
 
 // CheckPersonal checks the personal questions with each value of their parameters, and calls more for further checks of
-// each valid form. at is the path of its number. The error is mark.Problems.
+// each valid form. at is the path of its number. The error is diag.Problems.
 func (l *Lab) CheckPersonal(services map[string]ComposeService, more func(at string, n Number)) error {
 	c := &check{Places: l.places}
 	for i, e := range l.Exercises {

@@ -14,25 +14,24 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
-	"github.com/ddsctl/ddsctl/labs/internal/spaces"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
+	"github.com/ddsctl/ddsctl/lib/spelling"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // Decode reads a YAML file into the struct or map that into points to. name is the prefix of error messages. what describes
-// the contents of the file in messages, such as "a lab". The error lists all problems: mark.Problems. Places finds the
+// the contents of the file in messages, such as "a lab". The error lists all problems: diag.Problems. Places finds the
 // positions of keys later.
 func Decode(name string, data []byte, into any, what string) (*Places, error) {
 	return decode(name, data, into, &decoder{what: what, size: userfile.Text})
 }
 
 func decode(name string, data []byte, into any, d *decoder) (*Places, error) {
-	data, notText := mark.Text(name, data)
+	data, notText := diag.Text(name, data)
 	if notText != nil {
 		return nil, notText
 	}
-	d.Places = &Places{source: mark.NewSource(name, data), at: map[string]place{"": {line: 1, column: 1, width: 1}}}
+	d.Places = &Places{source: diag.NewSource(name, data), at: map[string]place{"": {line: 1, column: 1, width: 1}}}
 	d.anchors = map[string]ast.Node{}
 	d.fields = map[reflect.Type][]field{}
 	d.document(data, reflect.ValueOf(into).Elem())
@@ -48,7 +47,7 @@ type decoder struct {
 	what     string
 	size     userfile.Limit
 	partial  bool // see DecodePartial
-	problems mark.Problems
+	problems diag.Problems
 	anchors  map[string]ast.Node
 	fields   map[reflect.Type][]field
 }
@@ -59,13 +58,13 @@ func (d *decoder) refuse(at place, path, format string, args ...any) {
 
 // withSpaces returns the problems together with misplaced no-break spaces and their kin, which can be the cause of a
 // problem in another line.
-func (d *decoder) withSpaces(data []byte) mark.Problems {
+func (d *decoder) withSpaces(data []byte) diag.Problems {
 	problems := d.problems
 	marked := map[int]bool{}
 	for _, p := range problems {
 		marked[p.Line] = true
 	}
-	for found := range spaces.Misplaced(data) {
+	for found := range diag.MisplacedSpace(data) {
 		if !marked[found.Line] {
 			problems = append(problems, d.source.Problem(found.Line, found.Column, 1, "there is %s", found))
 		}

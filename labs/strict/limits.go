@@ -10,12 +10,12 @@ import (
 	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/token"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/internal/yamlsize"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
-// Check returns mark.Problems if a YAML file is past a limit. Call it before goccy/go-yaml gets a file that does not go
+// Check returns diag.Problems if a YAML file is past a limit. Call it before goccy/go-yaml gets a file that does not go
 // through Decode. It leaves syntax errors to that call. size is the limit for this kind of file.
 func Check(name string, data []byte, size userfile.Limit) error {
 	tokens, past := tokenize(data, size)
@@ -27,7 +27,7 @@ func Check(name string, data []byte, size userfile.Limit) error {
 	if past == nil {
 		return nil
 	}
-	return mark.Problems{mark.NewSource(name, data).Problem(past.line, past.column, past.width, "%s", past.err)}
+	return diag.Problems{diag.NewSource(name, data).Problem(past.line, past.column, past.width, "%s", past.err)}
 }
 
 // excess is the place at which a file exceeds a limit.

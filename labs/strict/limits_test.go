@@ -9,8 +9,8 @@ import (
 	"github.com/goccy/go-yaml/parser"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/labs/strict"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 type tree struct {

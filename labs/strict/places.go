@@ -7,7 +7,7 @@ import (
 	"github.com/goccy/go-yaml/ast"
 	"github.com/goccy/go-yaml/token"
 
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
 )
 
 // place is a position in the file, with a width.
@@ -15,12 +15,12 @@ type place struct{ line, column, width int }
 
 // Places contains the positions of all values, so that later checks can mark problems too.
 type Places struct {
-	source *mark.Source
+	source *diag.Source
 	at     map[string]place // by path
 }
 
 // Problem returns a problem at a path. If the path does not exist in the file, it marks the nearest parent.
-func (p *Places) Problem(path, format string, args ...any) mark.Problem {
+func (p *Places) Problem(path, format string, args ...any) diag.Problem {
 	where := place{}
 	for around := path; ; {
 		if found, ok := p.at[around]; ok {
@@ -39,7 +39,7 @@ func (p *Places) Problem(path, format string, args ...any) mark.Problem {
 	return problem
 }
 
-func (p *Places) mark(at place, path, format string, args ...any) mark.Problem {
+func (p *Places) mark(at place, path, format string, args ...any) diag.Problem {
 	problem := p.source.Problem(at.line, at.column, at.width, format, args...)
 	problem.Field = path
 	return problem

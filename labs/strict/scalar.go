@@ -11,7 +11,7 @@ import (
 
 	"github.com/goccy/go-yaml/ast"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
+	"github.com/ddsctl/ddsctl/lib/spelling"
 )
 
 // textOf returns the original text of a scalar, and false for other nodes.

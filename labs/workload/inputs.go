@@ -15,8 +15,8 @@ import (
 
 	"golang.org/x/net/http/httpguts"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/braces"
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/lib/braces"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // Inputs are the values that a workload takes from outside its file. They can be secret, so they are not encoded with

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/braces"
-	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
+	"github.com/ddsctl/ddsctl/lib/braces"
+	"github.com/ddsctl/ddsctl/lib/spelling"
 )
 
 // uuid is the name of the placeholder for a random UUID.

@@ -12,10 +12,8 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/braces"
-	"github.com/ddsctl/ddsctl/internal/base/files/charset"
-	"github.com/ddsctl/ddsctl/internal/base/files/csvfile"
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/lib/braces"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // inBraces matches what can be a heading in braces.
@@ -23,14 +21,14 @@ var inBraces = regexp.MustCompile(`\{[^{}"\n]+\}`)
 
 // withRows returns the Spec with the text of its CSV file.
 func (s Spec) withRows(file []byte) (Spec, error) {
-	if format := csvfile.FormatOf(file); format != "" {
+	if format := userfile.FormatOf(file); format != "" {
 		return s, fmt.Errorf("is %s: save it as CSV", format)
 	}
 	used := s.wordsInBraces()
 	if err := checkLimits(file, used); err != nil {
 		return s, err
 	}
-	text, guessed, err := csvfile.Decode(file)
+	text, guessed, err := userfile.DecodeCSV(file)
 	if err != nil {
 		return s, fmt.Errorf("cannot be read: %w", err)
 	}
@@ -50,7 +48,7 @@ func (s Spec) withRows(file []byte) (Spec, error) {
 func checkLimits(file []byte, used words) error {
 	var lines int64
 	var done, start int
-	for end := range charset.LineEnds(file) {
+	for end := range userfile.LineEnds(file) {
 		lines++
 		if err := cmp.Or(userfile.Rows.Check(lines), userfile.RowSize.Check(int64(end-done))); err != nil {
 			return err
@@ -60,7 +58,7 @@ func checkLimits(file []byte, used words) error {
 		}
 		done = end
 	}
-	text, _, _ := csvfile.Decode(file[:start]) // withRows reports the error
+	text, _, _ := userfile.DecodeCSV(file[:start]) // withRows reports the error
 	if _, err := tableBelowTitle(text, used); !errors.Is(err, errNoRows) {
 		return err
 	}
@@ -110,9 +108,9 @@ func (t table) withoutTitle(used words) string {
 		return text
 	}
 	titleCells := filledCells(t.headings)
-	for _, separator := range csvfile.Separators {
+	for _, separator := range userfile.CSVSeparators {
 		above := 0
-		for row := range (csvfile.Dialect{Separator: separator}).Rows(csvfile.Start(text)) {
+		for row := range (userfile.CSVDialect{Separator: separator}).Rows(userfile.CSVStart(text)) {
 			if above > 0 && filledCells(row.Cells) > titleCells && slices.ContainsFunc(row.Cells, used.name) {
 				return strings.Repeat("\n", row.Line-1) + strings.SplitN(text, "\n", row.Line)[row.Line-1]
 			}
@@ -127,7 +125,7 @@ func (t table) withoutTitle(used words) string {
 
 func filledCells(cells []string) (n int) {
 	for _, cell := range cells {
-		if csvfile.Filled(cell) {
+		if userfile.FilledCells(cell) {
 			n++
 		}
 	}

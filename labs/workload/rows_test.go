@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/ostest"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 const login = `{csv: users.csv, mix: [{body: '{"user": "{user}", "age": {age}}'}]}`

@@ -12,8 +12,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/csvfile"
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // Table returns the placeholders of the columns and the rows of the CSV file, or nothing if there is no file.
@@ -37,7 +36,7 @@ func (in Inputs) Table() (columns []string, rows [][]string, err error) {
 // table is a CSV file whose first row has the headings. Its errors never quote the file, which may contain passwords.
 type table struct {
 	text     string
-	dialect  csvfile.Dialect
+	dialect  userfile.CSVDialect
 	headings []string // as they are written; there may be empty ones after the last column
 	columns  []string // the names of their placeholders
 }
@@ -47,10 +46,10 @@ var errNoRows = errors.New("needs a line with the names of the columns, and at l
 // tableOf reads only the headings.
 func tableOf(text string) (table, error) {
 	text = strings.TrimPrefix(text, "\ufeff")
-	t := table{text: text, dialect: csvfile.Sniff(text)}
+	t := table{text: text, dialect: userfile.SniffCSV(text)}
 	t.headings = t.dialect.First(text)
 	width := len(t.headings)
-	for width > 0 && !csvfile.Filled(t.headings[width-1]) {
+	for width > 0 && !userfile.FilledCells(t.headings[width-1]) {
 		width--
 	}
 	if width == 0 {
@@ -65,8 +64,8 @@ func tableOf(text string) (table, error) {
 
 // rows yields the rows below the headings, each with one cell for each column. It ends with an error if a row does not
 // fit the headings, or if there is none.
-func (t table) rows() iter.Seq2[csvfile.Row, error] {
-	return func(yield func(csvfile.Row, error) bool) {
+func (t table) rows() iter.Seq2[userfile.CSVRow, error] {
+	return func(yield func(userfile.CSVRow, error) bool) {
 		var padded []int // columns that are aligned with spaces, as their headings show
 		for i, heading := range t.headings[:len(t.columns)] {
 			if heading != strings.TrimSpace(heading) {
@@ -92,13 +91,13 @@ func (t table) rows() iter.Seq2[csvfile.Row, error] {
 			}
 		}
 		if count < 2 {
-			yield(csvfile.Row{}, errNoRows)
+			yield(userfile.CSVRow{}, errNoRows)
 		}
 	}
 }
 
 // fits returns an error if the cells of a row may be in the wrong columns.
-func (t table) fits(row csvfile.Row) error {
+func (t table) fits(row userfile.CSVRow) error {
 	switch n := len(row.Cells); {
 	case row.Open:
 		return fmt.Errorf(`has a quote in line %d that does not end with its cell: close it, or write it as ""`,
@@ -106,7 +105,7 @@ func (t table) fits(row csvfile.Row) error {
 	case n < len(t.columns):
 		return fmt.Errorf("has only %d of %d cells in line %d: add the others, or remove the line",
 			n, len(t.columns), row.Line)
-	case n > len(t.headings) && slices.ContainsFunc(row.Cells[len(t.headings):], csvfile.Filled):
+	case n > len(t.headings) && slices.ContainsFunc(row.Cells[len(t.headings):], userfile.FilledCells):
 		return fmt.Errorf("has more cells in line %d than it has headings: put a cell that contains %q in quotes",
 			row.Line, string(t.dialect.Separator))
 	}

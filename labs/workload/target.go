@@ -13,7 +13,7 @@ import (
 
 	"github.com/invopop/jsonschema"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/redact"
+	"github.com/ddsctl/ddsctl/lib/redact"
 )
 
 // Protocol is the protocol of a target.

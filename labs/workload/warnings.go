@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/braces"
-	"github.com/ddsctl/ddsctl/internal/base/files/csvfile"
+	"github.com/ddsctl/ddsctl/lib/braces"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // Warnings describes what a valid workload may send differently than its author means: braces that can be a placeholder
@@ -107,11 +107,11 @@ func (s Spec) totalRow() []string {
 	if err != nil || len(t.columns) < 2 {
 		return nil
 	}
-	text := strings.TrimRight(t.text, " \n"+csvfile.Separators)
+	text := strings.TrimRight(t.text, " \n"+userfile.CSVSeparators)
 	start := strings.LastIndexByte(text, '\n') + 1
 	cells := t.dialect.First(text[start:])
-	label := slices.IndexFunc(cells, csvfile.Filled)
-	if label < 0 || !csvfile.Summary.MatchString(strings.TrimSpace(cells[label])) {
+	label := slices.IndexFunc(cells, userfile.FilledCells)
+	if label < 0 || !userfile.IsSummaryRow.MatchString(strings.TrimSpace(cells[label])) {
 		return nil
 	}
 	line := strings.Count(text[:start], "\n") + 1

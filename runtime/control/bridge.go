@@ -9,8 +9,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/socket"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/network"
 )
 
 // bridgeTimeout is how long Bridge waits for the helper's socket. A helper that has just started may not have opened it
@@ -51,7 +51,7 @@ func connect(ctx context.Context, path string) (*net.UnixConn, error) {
 			return conn.(*net.UnixConn), nil
 		}
 		// The socket does not exist yet, or a killed helper left it behind and a new helper may be starting.
-		if !errors.Is(err, syscall.ENOENT) && !socket.Refused(err) {
+		if !errors.Is(err, syscall.ENOENT) && !network.Refused(err) {
 			return nil, fmt.Errorf("connect to the helper's control socket: %w", err)
 		}
 		select {

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
 // Codes of errors that callers may need to distinguish.

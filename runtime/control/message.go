@@ -9,7 +9,7 @@ import (
 	"io"
 	"sync"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
 // message is one line. The fields that are set determine its kind: Hello; a call (ID, Call, Args); its Cancel or

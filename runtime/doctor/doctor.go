@@ -12,9 +12,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/restriction"
 )
 
 // State is the outcome of a check.
@@ -105,7 +105,7 @@ func temporaryFiles(host Host) Result {
 
 func installation(info engine.Info) Result {
 	text := strings.TrimSpace(fmt.Sprintf("%s %s at %s", info.Name, info.Version, info.Address))
-	if err := cmp.Or(restriction.Snap(info), restriction.Remap(info)); err != nil {
+	if err := cmp.Or(diagnosis.Snap(info), diagnosis.Remap(info)); err != nil {
 		return Result{"engine", Failed, text + ": " + err.Error(), hint.Of(err)}
 	}
 	return Result{"engine", OK, text, ""}
@@ -137,7 +137,7 @@ func memory(info engine.Info) Result {
 func controlGroups(info engine.Info) Result {
 	if info.Rootless {
 		return Result{"control groups", Warning, "version " + info.CgroupVersion + ", rootless engine",
-			restriction.LimitsAdvice}
+			diagnosis.LimitsAdvice}
 	}
 	return Result{"control groups", OK, "version " + info.CgroupVersion, ""}
 }

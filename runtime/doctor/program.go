@@ -1,7 +1,7 @@
 package doctor
 
 import (
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/supply/program"
 )
 

@@ -5,16 +5,16 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/runtime/internal/restriction"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 // Wire returns the checks for links: what the engine's kernel offers to count and break them, as a wire helper found it. err is the
 // reason why no helper could be asked. Labs run without any of it, so no result is worse than a warning.
 func Wire(offers wire.Capabilities, err error) []Result {
-	if err == nil && offers.Counters.Why == restriction.Rootless {
-		err = hint.Wrap(errors.New(restriction.Rootless), restriction.RootlessAdvice)
+	if err == nil && offers.Counters.Why == diagnosis.Rootless {
+		err = hint.Wrap(errors.New(diagnosis.Rootless), diagnosis.RootlessAdvice)
 	}
 	if err != nil {
 		return []Result{{"links", Warning, fmt.Sprintf("labs run without link faults and link figures: %v", err), hint.Of(err)}}
@@ -47,7 +47,7 @@ func Wire(offers wire.Capabilities, err error) []Result {
 			results = append(results, Result{part.check, OK, strings.TrimSuffix(part.by.Mechanism+"; "+part.by.Why, "; "), ""})
 			continue
 		}
-		next := restriction.KernelAdvice(selinux, part.next)
+		next := diagnosis.KernelAdvice(selinux, part.next)
 		selinux = false // once is enough
 		results = append(results, Result{part.check, Warning, fmt.Sprintf("%s: %s", part.lost, part.by.Why), next})
 	}

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/runtime/internal/restriction"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
@@ -37,7 +37,7 @@ func TestAWireThatCannotBeAskedIsAWarning(t *testing.T) {
 }
 
 func TestARootlessEngineGetsOneMessageThatDoesNotBlameTheKernel(t *testing.T) {
-	results := Wire(wire.Capabilities{Counters: wire.Capability{Why: restriction.Rootless}}, nil)
+	results := Wire(wire.Capabilities{Counters: wire.Capability{Why: diagnosis.Rootless}}, nil)
 	require.Len(t, results, 1)
 	require.Equal(t, Warning, results[0].State)
 	require.Contains(t, results[0].Text, "without link faults and link figures: the engine is rootless")

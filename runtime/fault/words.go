@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
 // Parse parses the arguments of `ddsctl fault inject`: KIND TARGET... [--for 10s] [--link a->b] [--random] [--share 50%] [--seed N]

@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/control"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/restriction"
+	"github.com/ddsctl/ddsctl/runtime/internal/spread"
 	"github.com/ddsctl/ddsctl/runtime/wire"
-	"github.com/ddsctl/ddsctl/runtime/wire/spread"
 )
 
 // ErrAbsent means that the project has no such helper, or that the helper is not running.
@@ -38,7 +38,7 @@ func Dial(ctx context.Context, e Engine, project, kind string) (*control.Client,
 func DialIn(ctx context.Context, e Engine, state engine.State, project, kind string) (*control.Client, error) {
 	container, err := Find(state, kind)
 	if err != nil && kind == engine.HelperWire {
-		if cause := restriction.Remap(restriction.InfoOf(ctx, e)); cause != nil {
+		if cause := diagnosis.Remap(diagnosis.InfoOf(ctx, e)); cause != nil {
 			return nil, fmt.Errorf("project %s: %w: %w", project, err, cause)
 		}
 	}

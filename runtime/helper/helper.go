@@ -28,8 +28,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/internal/base/startenv"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -139,7 +138,7 @@ func sign(spec plan.Spec) {
 		service.Labels = maps.Clone(service.Labels)
 		service.Labels[engine.LabelAsked] = hex.EncodeToString(sum[:8])
 		spec.Project.Services[name] = service
-		startenv.Store(spec.Project, name)
+		storeStartVariables(spec.Project, name)
 		return
 	}
 }

@@ -10,11 +10,11 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/helper"
-	"github.com/ddsctl/ddsctl/runtime/internal/mountopt"
+	"github.com/ddsctl/ddsctl/runtime/mountpath"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
@@ -118,7 +118,7 @@ func inlineTmpfs(project *types.Project) {
 		s.Volumes = slices.Clone(s.Volumes)
 		for i, v := range s.Volumes {
 			options := project.Volumes[v.Source].DriverOpts
-			if size := mountopt.Size(options["o"]); size > 0 && options["type"] == "tmpfs" && users[v.Source] == 1 {
+			if size := mountpath.SizeOption(options["o"]); size > 0 && options["type"] == "tmpfs" && users[v.Source] == 1 {
 				s.Volumes[i] = types.ServiceVolumeConfig{Type: types.VolumeTypeTmpfs, Target: v.Target, ReadOnly: v.ReadOnly, Tmpfs: &types.ServiceVolumeTmpfs{Size: types.UnitBytes(size)}}
 			}
 		}

@@ -8,8 +8,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
-	"github.com/ddsctl/ddsctl/runtime/internal/drain"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
+	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 const (
@@ -33,12 +33,12 @@ func (l *Launcher) drain(ctx context.Context, project string, show Show) (warnin
 		return nil
 	}
 	defer func() { _ = client.Close() }()
-	for item, err := range client.Stream(ctx, drain.Method, drain.Ask{Limit: drainLimit}) {
-		var e drain.Event
+	for item, err := range client.Stream(ctx, wire.MethodDrain, wire.DrainAsk{Limit: drainLimit}) {
+		var e wire.DrainEvent
 		if err != nil || json.Unmarshal(item, &e) != nil {
 			break
 		}
-		if e.Fate != drain.Awaited {
+		if e.Fate != wire.Awaited {
 			warnings = append(warnings, describeReset(e))
 		} else if show.Step != nil {
 			text := fmt.Sprintf("waiting up to %s for the busy connection %s", drainLimit, e.Connection())
@@ -50,9 +50,9 @@ func (l *Launcher) drain(ctx context.Context, project string, show Show) (warnin
 	return warnings
 }
 
-func describeReset(e drain.Event) string {
+func describeReset(e wire.DrainEvent) string {
 	why := "a fault had changed its data, so it could not go on without ddsctl"
-	if e.Fate == drain.ResetBusy {
+	if e.Fate == wire.ResetBusy {
 		why = fmt.Sprintf("it was still busy after %s", drainLimit)
 	}
 	return fmt.Sprintf("reset the connection %s: %s", e.Connection(), why)

@@ -12,7 +12,6 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/engine/fake"
 	"github.com/ddsctl/ddsctl/runtime/helper"
-	"github.com/ddsctl/ddsctl/runtime/internal/drain"
 	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -52,14 +51,14 @@ func detach(t *testing.T, methods control.Handlers) (waits, warnings []string) {
 }
 
 func TestDetachingNamesTheConnectionsThatItAwaitsOrResets(t *testing.T) {
-	method := control.Stream(func(_ context.Context, _ drain.Ask, emit func(any) error) error {
-		event := func(from string, fate drain.Fate) error {
-			return emit(drain.Event{From: from, FromPort: 40000, To: "db", ToPort: 3306, Fate: fate})
+	method := control.Stream(func(_ context.Context, _ wire.DrainAsk, emit func(any) error) error {
+		event := func(from string, fate wire.DrainFate) error {
+			return emit(wire.DrainEvent{From: from, FromPort: 40000, To: "db", ToPort: 3306, Fate: fate})
 		}
 		return errors.Join(
-			event("app", drain.ResetAltered), event("backup", drain.Awaited), event("backup", drain.ResetBusy))
+			event("app", wire.ResetAltered), event("backup", wire.Awaited), event("backup", wire.ResetBusy))
 	})
-	waits, warnings := detach(t, control.Handlers{drain.Method: method})
+	waits, warnings := detach(t, control.Handlers{wire.MethodDrain: method})
 	require.Equal(t, []string{"waiting up to 30s for the busy connection backup:40000 → db:3306"}, waits)
 	require.Equal(t, []string{
 		"reset the connection app:40000 → db:3306: a fault had changed its data, so it could not go on without ddsctl",

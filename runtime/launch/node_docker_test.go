@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/enginetest"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
 	"github.com/ddsctl/ddsctl/runtime/helper"
@@ -17,7 +17,7 @@ import (
 )
 
 func TestTwoBuildsOfDdsctlWorkOnOneDockerEngine(t *testing.T) {
-	if enginetest.Skipped() {
+	if ostest.SkipsEngine() {
 		t.Skip("needs a container engine")
 	}
 	c, err := docker.New(t.Context(), docker.Options{})

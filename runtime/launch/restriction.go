@@ -6,7 +6,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/restriction"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 )
 
 // cannotConfine returns an error if the engine is known to start no container with no-new-privileges. Such a container
@@ -15,7 +15,7 @@ func (l *Launcher) cannotConfine(ctx context.Context) error {
 	if l.cluster != nil {
 		return nil
 	}
-	return restriction.Snap(restriction.InfoOf(ctx, l.engine))
+	return diagnosis.Snap(diagnosis.InfoOf(ctx, l.engine))
 }
 
 // isConfined reports whether a service of the project sets no-new-privileges.

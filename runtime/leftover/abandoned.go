@@ -7,10 +7,10 @@ import (
 	"os"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/plan"
+	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
 
 // abandoned returns the reason why the objects that ddsctl created for a project are no longer used, or "" if they may

@@ -16,11 +16,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
-	"github.com/ddsctl/ddsctl/internal/owner"
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 	"github.com/ddsctl/ddsctl/runtime/lock"
+	"github.com/ddsctl/ddsctl/runtime/owner"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
@@ -148,7 +148,7 @@ func (p Place) Find(ctx context.Context) (Found, error) {
 		return found, err
 	}
 	for _, folder := range p.Folders {
-		files, err := wholefile.Unfinished(folder, p.now().Add(-youngFile))
+		files, err := atomicfile.Unfinished(folder, p.now().Add(-youngFile))
 		if err != nil {
 			return found, fmt.Errorf("look for unfinished files: %w", err)
 		}

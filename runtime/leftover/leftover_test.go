@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
-	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/fake"
 	"github.com/ddsctl/ddsctl/runtime/leftover"
@@ -240,7 +240,7 @@ func TestLocksFilesAndTheKernelAreCleaned(t *testing.T) {
 	folder := t.TempDir()
 	g.place.Kernel, g.place.Folders = k, []string{folder, filepath.Join(folder, "nowhere")}
 	whole, half := filepath.Join(folder, "progress.json"), filepath.Join(folder, ".progress.json-123456")
-	require.NoError(t, wholefile.Put(whole, 0o600, []byte("{}")))
+	require.NoError(t, atomicfile.Put(whole, 0o600, []byte("{}")))
 	require.NoError(t, os.WriteFile(half, []byte("{"), 0o600))
 	g.interrupt("somewhere")
 	held, err := lock.Acquire(t.Context(), g.place.LockDir, "held", nil)

@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/runtime/crashlog"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/exitlog"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 )
@@ -69,7 +69,7 @@ func (w *exitWatch) add(ctx context.Context, step plan.Step) {
 				return // the steps report an engine that fails
 			}
 			exit := &ready.ExitError{Service: step.Service, Container: step.Object, Code: code,
-				Log: exitlog.Read(ctx, w.run.l.engine, id, w.run.startedAt(id), ready.LogLines, w.run.secrets)}
+				Log: crashlog.ReadExit(ctx, w.run.l.engine, id, w.run.startedAt(id), ready.LogLines, w.run.secrets)}
 			if !step.Restarts || w.staysDown(watching, id) {
 				w.exited(step, id, exit)
 				return
@@ -98,7 +98,7 @@ func (w *exitWatch) exited(step plan.Step, id string, exit *ready.ExitError) {
 	ranBefore := step.ID != "" && w.run.startedAt(id).IsZero()
 	// Many projects have a job without saying so, and a fault may end a node of a running lab at any time.
 	maybeJob := exit.Code == 0 && len(step.Probes) == 0
-	maybeFault := ranBefore && !exitlog.Crashed(exit.Code)
+	maybeFault := ranBefore && !crashlog.Crashed(exit.Code)
 	switch {
 	case exit.Code == 0 && step.Ends:
 	case maybeJob || maybeFault:
@@ -108,7 +108,7 @@ func (w *exitWatch) exited(step plan.Step, id string, exit *ready.ExitError) {
 		w.run.warn(exit.Error())
 		w.run.report.exited(step, exit)
 	default:
-		w.run.fail(exitlog.WithHint(exit, step.Service))
+		w.run.fail(crashlog.WithExitHint(exit, step.Service))
 		w.run.report.exited(step, exit)
 		w.stopRun()
 	}

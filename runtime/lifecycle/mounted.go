@@ -7,8 +7,8 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/mounted"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/mountpath"
 )
 
 // lifeReader is an Engine that knows when a container started.
@@ -27,7 +27,7 @@ func (l *Lifecycle) outdated(ctx context.Context, project *types.Project, actual
 
 	reasons := map[string]string{}
 	for _, c := range actual.Containers {
-		files := mounted.ConfigFiles(project.Services[c.Service], project.WorkingDir)
+		files := mountpath.ConfigFiles(project.Services[c.Service], project.WorkingDir)
 		if len(files) == 0 {
 			continue
 		}
@@ -41,7 +41,7 @@ func (l *Lifecycle) outdated(ctx context.Context, project *types.Project, actual
 		}
 
 		for _, file := range files {
-			if !life.Started.IsZero() && mounted.ChangedAt(file).After(life.Started) {
+			if !life.Started.IsZero() && mountpath.ChangedAt(file).After(life.Started) {
 				reasons[c.ID] = filepath.Base(file) + " changed"
 			}
 		}

@@ -8,9 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/mounted"
 	"github.com/ddsctl/ddsctl/runtime/engine/fake"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
+	"github.com/ddsctl/ddsctl/runtime/mountpath"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
@@ -20,7 +20,7 @@ func TestAChangedBindMountedFileRestartsItsContainers(t *testing.T) {
 	write := func(name, text string) {
 		path := filepath.Join(dir, name)
 		// The times of files are coarse, so one write may not advance them.
-		for before := lastWrite; !lastWrite.After(before); lastWrite = mounted.ChangedAt(path) {
+		for before := lastWrite; !lastWrite.After(before); lastWrite = mountpath.ChangedAt(path) {
 			require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 		}
 	}

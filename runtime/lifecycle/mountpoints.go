@@ -11,10 +11,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/nesting"
 	"github.com/ddsctl/ddsctl/runtime/internal/scratch"
+	"github.com/ddsctl/ddsctl/runtime/mountpath"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
@@ -48,7 +48,7 @@ func (p mountPoints) check(ctx context.Context) error {
 }
 
 func (p mountPoints) checkFile(ctx context.Context, spec engine.ContainerSpec, target string) error {
-	over, within := nesting.Innermost(p.mountsOf(spec), target)
+	over, within := mountpath.Innermost(p.mountsOf(spec), target)
 	needsFile := over.ReadOnly && !p.isWritable(over, within)
 
 	switch {
@@ -105,7 +105,7 @@ func (p mountPoints) mountsOf(spec engine.ContainerSpec) []engine.Mount {
 func (p mountPoints) isWritable(over engine.Mount, within string) bool {
 	name := path.Join("/", filepath.ToSlash(over.Source), within)
 	writes := func(m engine.Mount) bool {
-		return m.Kind == over.Kind && !m.ReadOnly && nesting.Contains(path.Join("/", filepath.ToSlash(m.Source)), name)
+		return m.Kind == over.Kind && !m.ReadOnly && mountpath.Contains(path.Join("/", filepath.ToSlash(m.Source)), name)
 	}
 
 	return slices.ContainsFunc(p.desired.Services, func(s plan.Service) bool {

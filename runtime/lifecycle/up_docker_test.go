@@ -14,8 +14,8 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/enginetest"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
@@ -25,7 +25,7 @@ import (
 
 func client(t *testing.T) *docker.Client {
 	t.Helper()
-	if enginetest.Skipped() {
+	if ostest.SkipsEngine() {
 		t.Skip("needs a container engine")
 	}
 	c, err := docker.New(context.Background(), docker.Options{})

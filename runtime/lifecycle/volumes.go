@@ -9,10 +9,10 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/internal/base/extension"
-	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/extension"
 	"github.com/ddsctl/ddsctl/runtime/plan"
+	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
 
 // volumeKeeper is an engine whose anonymous volumes can outlive their containers. A cluster is none.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 )
 
 // A lab that has filled the disk can still be taken down.

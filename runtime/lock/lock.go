@@ -23,7 +23,7 @@ import (
 
 	"github.com/gofrs/flock"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
 // Holder describes the process that holds a lock. PID is 0 if it is unknown.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 )
 
 func TestTheSecondWaitsAndIsToldWhoHoldsTheLock(t *testing.T) {

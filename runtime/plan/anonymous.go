@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/extension"
-	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/extension"
+	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
 
 // keepAnonymousVolumes chooses the anonymous volumes of the new containers in a user's own project.

@@ -11,9 +11,9 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/paths"
-	"github.com/ddsctl/ddsctl/internal/userdata"
+	"github.com/ddsctl/ddsctl/lib/paths"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
 
 func (w *wanter) mounts(config types.ServiceConfig) ([]engine.Mount, error) {

@@ -17,9 +17,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/own"
-	"github.com/ddsctl/ddsctl/internal/base/system/socket"
+	"github.com/ddsctl/ddsctl/lib/network"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 )
 
 // reach knows the ways to connect to a container's port, and which of them have failed.
@@ -74,7 +74,7 @@ func (r *reach) direct(ctx context.Context) error {
 	r.bridged = true
 	err := r.over(ctx, r.waiter.dialer, address, false)
 	r.noDirect = errors.Is(err, errNoWay)
-	if r.target.HostNetwork && socket.Refused(err) { // the engine's host may be a virtual machine
+	if r.target.HostNetwork && network.Refused(err) { // the engine's host may be a virtual machine
 		return errNoWay
 	}
 	return err
@@ -154,7 +154,7 @@ func (r *reach) over(ctx context.Context, dialer Dialer, address netip.AddrPort,
 
 func noWay(err error) bool {
 	var timeout net.Error
-	return socket.Unreachable(err) ||
+	return network.Unreachable(err) ||
 		errors.Is(err, context.DeadlineExceeded) || errors.As(err, &timeout) && timeout.Timeout()
 }
 
@@ -179,7 +179,7 @@ func (r *reach) http(ctx context.Context, conn io.ReadWriter, address netip.Addr
 	if r.probe.Host != "" {
 		request.Host = r.probe.Host
 	}
-	request.Header.Set("User-Agent", own.UserAgent)
+	request.Header.Set("User-Agent", reqkind.OwnUserAgent)
 	request.Close = true
 	if err := request.Write(conn); err != nil {
 		return err

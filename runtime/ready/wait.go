@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/internal/base/text/redact"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/redact"
+	"github.com/ddsctl/ddsctl/runtime/crashlog"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/exitlog"
 )
 
 // Engine contains the engine's methods that probing needs.
@@ -237,9 +237,9 @@ func (w *Waiter) exited(ctx context.Context, target Target, waiting string, e ex
 	if e.err != nil {
 		return fmt.Errorf("service %q: watching container %s: %w", target.Service, target.Name, e.err)
 	}
-	lines := exitlog.Read(ctx, w.engine, target.ID, target.Since, LogLines, target.Secrets)
+	lines := crashlog.ReadExit(ctx, w.engine, target.ID, target.Since, LogLines, target.Secrets)
 	err := &ExitError{Service: target.Service, Container: target.Name, Code: e.code, Waiting: waiting, Log: lines}
-	return exitlog.WithHint(err, target.Service)
+	return crashlog.WithExitHint(err, target.Service)
 }
 
 // repeat tries a probe until it succeeds.

@@ -7,8 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/witness"
-	"github.com/ddsctl/ddsctl/internal/sandbox"
+	"github.com/ddsctl/ddsctl/runtime/sandbox"
 )
 
 // TemporaryFolder returns the Folder of a Probe, or the system's temporary folder if no Probe can run.
@@ -57,6 +56,6 @@ func (p Probe) seesMarkerIn(ctx context.Context, parent string) (seen bool, err 
 		return false, err
 	}
 
-	findings, err := p.ask(ctx, []question{{Path: path, Sample: witness.Sample(path)}})
-	return err == nil && findings[0] == witness.Same, err
+	findings, err := p.ask(ctx, []question{{Path: path, Sample: Sample(path)}})
+	return err == nil && findings[0] == Same, err
 }

@@ -12,11 +12,10 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/witness"
-	"github.com/ddsctl/ddsctl/internal/base/system/paths"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/internal/base/text/quote"
-	"github.com/ddsctl/ddsctl/internal/sandbox"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/paths"
+	"github.com/ddsctl/ddsctl/lib/quote"
+	"github.com/ddsctl/ddsctl/runtime/sandbox"
 )
 
 // systemFolders have the files of the operating system. A project that mounts them means those of the engine's machine.
@@ -78,7 +77,7 @@ func (m Mounts) isOfSystem(path string) bool {
 }
 
 func (m Mounts) questionFor(path string) question {
-	sample, parent := witness.Sample(path), filepath.Dir(path)
+	sample, parent := Sample(path), filepath.Dir(path)
 	if len(sample) == 0 && parent != path && m.isOwn(parent) {
 		return m.questionFor(parent)
 	}
@@ -100,7 +99,7 @@ func (m Mounts) Check(ctx context.Context, p Probe) (warnings []string, err erro
 	}
 
 	for i, mount := range m.all {
-		if findings[i] == witness.Same {
+		if findings[i] == Same {
 			continue
 		}
 
@@ -123,20 +122,20 @@ func (m Mounts) Unchecked(ctx context.Context, cause error) (warnings []string, 
 }
 
 // needs reports whether the project must not start with what the engine has in place of a mount.
-func (m Mounts) needs(mount mount, finding witness.Finding) bool {
+func (m Mounts) needs(mount mount, finding Finding) bool {
 	if isEmpty(mount.source) {
 		return false
 	}
-	return m.box != "" || (finding == witness.Nothing && m.isOwn(mount.source))
+	return m.box != "" || (finding == Nothing && m.isOwn(mount.source))
 }
 
 // isEmpty reports whether a path is missing, or a folder without entries.
 func isEmpty(path string) bool {
 	info, err := os.Stat(path)
-	return err != nil || (info.IsDir() && len(witness.Entries(path)) == 0)
+	return err != nil || (info.IsDir() && len(Entries(path)) == 0)
 }
 
-func (m Mounts) problem(mount mount, finding witness.Finding) string {
+func (m Mounts) problem(mount mount, finding Finding) string {
 	what := quote.Path(mount.source)
 	if m.isCopied(mount.source) {
 		what = "the private copy in " + quote.Path(filepath.Dir(m.box.Path()))
@@ -146,7 +145,7 @@ func (m Mounts) problem(mount mount, finding witness.Finding) string {
 	switch {
 	case isEmpty(mount.source):
 		result = "would write its files on the engine's machine instead"
-	case finding == witness.Other:
+	case finding == Other:
 		result = "would get the files that the engine's machine has at that path"
 	}
 	return fmt.Sprintf("the container engine cannot see %s, so %s %s", what, mount.service, result)

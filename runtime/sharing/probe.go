@@ -14,8 +14,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/images"
-	"github.com/ddsctl/ddsctl/internal/base/files/witness"
-	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/supply"
 )
@@ -67,8 +66,8 @@ func WithProbe(ctx context.Context, e Engine, use func(Probe)) error {
 
 // question is a path with some of the files that this machine has there.
 type question struct {
-	Path   string         `json:"path"`
-	Sample []witness.File `json:"sample"`
+	Path   string        `json:"path"`
+	Sample []SampledFile `json:"sample"`
 }
 
 // Answer is the program in the Probe's container. It prints a finding for each question.
@@ -78,21 +77,21 @@ func Answer(w io.Writer, text string) error {
 		return fmt.Errorf("read the question: %w", err)
 	}
 
-	findings := make([]witness.Finding, len(questions))
+	findings := make([]Finding, len(questions))
 	for i, q := range questions {
-		findings[i] = witness.Look(q.Path, q.Sample)
+		findings[i] = Look(q.Path, q.Sample)
 	}
 	return json.NewEncoder(w).Encode(findings)
 }
 
 // ask returns a finding for each question. It creates no folder on the engine's machine.
-func (p Probe) ask(ctx context.Context, questions []question) ([]witness.Finding, error) {
+func (p Probe) ask(ctx context.Context, questions []question) ([]Finding, error) {
 	findings, err := p.run(ctx, questions)
 	switch {
 	case !diagnosis.LacksMountSource(err):
 		return findings, err
 	case len(questions) == 1:
-		return []witness.Finding{witness.Nothing}, nil
+		return []Finding{Nothing}, nil
 	}
 
 	for _, q := range questions { // the engine only names the first path that it lacks
@@ -105,7 +104,7 @@ func (p Probe) ask(ctx context.Context, questions []question) ([]witness.Finding
 	return findings, nil
 }
 
-func (p Probe) run(ctx context.Context, questions []question) (findings []witness.Finding, err error) {
+func (p Probe) run(ctx context.Context, questions []question) (findings []Finding, err error) {
 	spec := engine.ContainerSpec{Name: "ddsctl-look-" + strings.ToLower(rand.Text()[:8]), NetworkMode: "none"}
 	inside := make([]question, len(questions))
 	for i, q := range questions {

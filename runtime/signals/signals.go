@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/cgroupname"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
 // idBytes is the length of a container's ID.
@@ -34,7 +34,7 @@ func processes(proc fs.FS, id string) ([]int, error) {
 			continue
 		}
 		groups, _ := fs.ReadFile(proc, entry.Name()+"/cgroup") // a process may end at any time
-		if !cgroupname.Belongs(string(groups), id) {
+		if !engine.CgroupBelongs(string(groups), id) {
 			continue
 		}
 		stat, _ := fs.ReadFile(proc, entry.Name()+"/stat")

@@ -12,9 +12,9 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 )
 
 // debootstrap creates the base image's file system with mmdebstrap.

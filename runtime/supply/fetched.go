@@ -8,10 +8,10 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/supply/fetch"
+	"github.com/ddsctl/ddsctl/runtime/supply/internal/fetch"
 )
 
 // fetchList is the file in an image's folder that lists its downloads. fetchedDir is where its Dockerfile finds them.

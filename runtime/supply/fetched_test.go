@@ -14,9 +14,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/supply/fetch"
+	"github.com/ddsctl/ddsctl/runtime/supply/internal/fetch"
 )
 
 // lineFor returns the line of a list for a file with the given content.

@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/images"
-	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
-	"github.com/ddsctl/ddsctl/internal/base/system/proxyenv"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/network"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -117,7 +117,7 @@ func (c *call) build(ctx context.Context, t *task, spec engine.BuildSpec, alread
 
 // proxies passes the proxies of the environment to the build; the engine's client adds those of Docker's configuration.
 func (c *call) proxies(spec *engine.BuildSpec) {
-	args := proxyenv.ForBuilds(c.options.Environment)
+	args := network.ProxyForBuilds(c.options.Environment)
 	maps.Copy(args, spec.Args)
 	spec.Args = args
 }

@@ -12,8 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/dockerignore"
-	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -134,7 +133,7 @@ func TestDockerignoreIsFollowed(t *testing.T) {
 		"docker/other":  {},
 		"z":             {},
 	}
-	keep, err := dockerignore.Read(folder, "docker/app.df")
+	keep, err := ReadDockerignore(folder, "docker/app.df")
 	require.NoError(t, err)
 	var sent []string
 	require.NoError(t, fs.WalkDir(buildContext{FS: folder, keep: keep, extra: &extraFile{"inline", []byte("FROM scratch")}}, ".", func(name string, d fs.DirEntry, err error) error {

@@ -15,11 +15,10 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/images"
-	"github.com/ddsctl/ddsctl/internal/base/extension"
-	"github.com/ddsctl/ddsctl/internal/base/files/dockerignore"
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/extension"
 )
 
 // imageContext is the prefix of an image in `additional_contexts`.
@@ -112,7 +111,7 @@ func useContexts(spec *engine.BuildSpec, b *types.BuildConfig) error {
 			return hint.Wrap(fmt.Errorf("read the Dockerfile %s: %w", spec.Dockerfile, err), "`build.dockerfile` is relative to the folder %s", b.Context)
 		}
 	}
-	if folder.keep, err = dockerignore.Read(folder.FS, spec.Dockerfile); err != nil {
+	if folder.keep, err = ReadDockerignore(folder.FS, spec.Dockerfile); err != nil {
 		return fmt.Errorf("read .dockerignore: %w", err)
 	}
 	images := map[string]string{}
@@ -124,7 +123,7 @@ func useContexts(spec *engine.BuildSpec, b *types.BuildConfig) error {
 		}
 		more, err := contextOf(source, replacements)
 		if err == nil {
-			more.keep, err = dockerignore.Read(more.FS, "")
+			more.keep, err = ReadDockerignore(more.FS, "")
 		}
 		if err != nil {
 			return fmt.Errorf("additional context %s: %w", name, err)

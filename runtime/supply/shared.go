@@ -7,7 +7,7 @@ import (
 	"path"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // sharedList is the file in an image's folder that lists files of other images. sharedDir is where its Dockerfile finds

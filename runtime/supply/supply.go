@@ -36,7 +36,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/supply/fetch"
+	"github.com/ddsctl/ddsctl/runtime/supply/internal/fetch"
 	"github.com/ddsctl/ddsctl/runtime/supply/program"
 )
 

@@ -17,7 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/images"
-	"github.com/ddsctl/ddsctl/internal/base/system/enginetest"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
 	"github.com/ddsctl/ddsctl/runtime/supply"
@@ -25,7 +25,7 @@ import (
 
 func dockerClient(t *testing.T) *docker.Client {
 	t.Helper()
-	if enginetest.Skipped() {
+	if ostest.SkipsEngine() {
 		t.Skip("needs a container engine")
 	}
 	c, err := docker.New(t.Context(), docker.Options{})

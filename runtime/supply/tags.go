@@ -7,7 +7,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/internal/base/extension"
+	"github.com/ddsctl/ddsctl/runtime/extension"
 )
 
 // applyOwnTags renames the images of the services that have an extension.OwnTag, so that building them moves none of

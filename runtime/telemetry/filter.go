@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/redact"
+	"github.com/ddsctl/ddsctl/lib/redact"
 )
 
 // Filtered returns the Snapshot without secrets in the texts that come from the lab's programs and requests. It does

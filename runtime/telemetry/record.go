@@ -6,7 +6,7 @@ import (
 	"io"
 	"iter"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // A recording contains one Snapshot per line, as JSON. This is what `ddsctl lab watch -o json` prints.

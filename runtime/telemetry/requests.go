@@ -5,16 +5,16 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/due"
-	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/due"
 )
 
 // The values of Requests.Protocol for connections whose content cannot be read. Such a link has Requests only while
 // TCP proves a failure, or after it has shown that its server answers what its client sends. A request is then whatever
 // the caller sends before a reply, and its latency is the time until the first reply.
 const (
-	ProtocolTLS     = opaque.TLS
-	ProtocolUnknown = opaque.Unknown
+	ProtocolTLS     = reqkind.TLS
+	ProtocolUnknown = reqkind.UnknownProtocol
 )
 
 // Requests describes the requests on a link, as the caller sees them. The wire reads them from the packets. Rates are

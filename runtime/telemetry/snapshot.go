@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/due"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/due"
 )
 
 // Snapshot describes a running lab at one moment. Rates are per second, averaged over Window. Counts start when the lab

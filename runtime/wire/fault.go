@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
 // Kind is the effect of a fault on packets.

@@ -6,7 +6,7 @@ import (
 	"net/netip"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/egress"
+	"github.com/ddsctl/ddsctl/runtime/egress"
 )
 
 // FenceAction is what `ddsctl node fence` does with a fence: the rules that close a private copy (ADR 16).

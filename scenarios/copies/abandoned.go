@@ -8,12 +8,12 @@ import (
 	"os"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/owner"
-	"github.com/ddsctl/ddsctl/internal/sandbox"
 	"github.com/ddsctl/ddsctl/labs/origin"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/lock"
+	"github.com/ddsctl/ddsctl/runtime/owner"
+	"github.com/ddsctl/ddsctl/runtime/sandbox"
 )
 
 // Abandoned returns the sandboxes of this user and this engine whose owners have ended without removing them.

@@ -8,10 +8,10 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/internal/sandbox"
-	"github.com/ddsctl/ddsctl/internal/userdata"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/sandbox"
+	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
 
 // Data is what a project has stored in volumes. A nil Data is none.

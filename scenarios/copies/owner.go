@@ -16,12 +16,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
-	"github.com/ddsctl/ddsctl/internal/sandbox"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/lock"
+	"github.com/ddsctl/ddsctl/runtime/sandbox"
 	"github.com/ddsctl/ddsctl/runtime/sharing"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )

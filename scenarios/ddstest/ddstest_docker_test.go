@@ -18,7 +18,7 @@ import (
 	"github.com/gomodule/redigo/redis"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/enginetest"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
 	"github.com/ddsctl/ddsctl/runtime/supply"
@@ -31,7 +31,7 @@ const patience = time.Minute
 
 func dockerEngine(t *testing.T) *docker.Client {
 	t.Helper()
-	if enginetest.Skipped() {
+	if ostest.SkipsEngine() {
 		t.Skip("needs a container engine")
 	}
 	e, err := docker.New(t.Context(), docker.Options{})

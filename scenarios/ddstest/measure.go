@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/internal/judge/check"
-	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
+	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 )
 
 // Expect waits until a condition is true, and fails the test if that takes longer than within. Only what is measured

@@ -6,10 +6,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
 
 // printing returns a question of the catalogue whose measurement is the output of a command.
@@ -68,7 +68,7 @@ func TestOnAStarvedMachineRequestsThatAllTimeOutProveNothing(t *testing.T) {
 			Time: time.Unix(1, 0), Waited: waited, Traffic: []telemetry.Traffic{users},
 			Faults: []telemetry.Fault{{Kind: "delay"}},
 		}}
-		s := Sample{From: time.Unix(0, 0), To: shots[0].Time, Snapshots: shots, Disturbance: load.Of(shots)}
+		s := Sample{From: time.Unix(0, 0), To: shots[0].Time, Snapshots: shots, Disturbance: hostload.Of(shots)}
 		return gradeCheck(format.Check{Expect: "errors < 3%"}, s, 1).Verdict
 	}
 	assert.Equal(t, expect.Unknown, verdict(0.1, "timeout"))

@@ -19,8 +19,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/check"
-	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -30,6 +28,8 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 	"github.com/ddsctl/ddsctl/scenarios/history"
 	"github.com/ddsctl/ddsctl/scenarios/history/drive"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
 
 // Lab is the part of a running lab that an exercise uses.
@@ -101,7 +101,7 @@ type Sample struct {
 	// Explored is what happened during each fault of a check with survive.
 	Explored *explore.Result `json:"explored,omitempty"`
 	// Disturbance describes how the lab's programs waited for a processor. It is zero in older evidence.
-	Disturbance load.Disturbance `json:"disturbance,omitzero"`
+	Disturbance hostload.Disturbance `json:"disturbance,omitzero"`
 	// Busy is the fraction of the machine's processor time that was in use. Only older evidence has it.
 	Busy *float64 `json:"busy,omitempty"`
 	// Skipped is set if the check was left out, because the task had already failed.
@@ -196,7 +196,7 @@ type Check struct {
 	Why      string         `json:"why,omitempty"`
 	Points   float64        `json:"points"`
 
-	mistake  string       // the key of a wrong answer among the question's misconceptions
-	timedOut bool         // grading has run out of time, so another try can give a verdict
-	weight   load.Outcome // of a failure that was weighed
+	mistake  string           // the key of a wrong answer among the question's misconceptions
+	timedOut bool             // grading has run out of time, so another try can give a verdict
+	weight   hostload.Outcome // of a failure that was weighed
 }

@@ -10,12 +10,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/answer"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/internal/judge/check"
-	"github.com/ddsctl/ddsctl/internal/judge/load"
+	"github.com/ddsctl/ddsctl/labs/answer"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
 
 // CheckAnswer returns an error for an invalid answer to a question: an unknown choice, or a number that cannot be read, is
@@ -203,9 +203,9 @@ func counting(command format.Command) format.Command {
 // gradeCheck grades one check, which is worth the given number of points.
 func gradeCheck(task format.Check, s Sample, points float64) Check {
 	c := Check{Text: task.Text, Verdict: expect.Unknown, Why: spoiled(s)}
-	weigh := func(f load.Failure) {
+	weigh := func(f hostload.Failure) {
 		if !byTester(task) {
-			c.weigh(load.Weigh(f))
+			c.weigh(hostload.Weigh(f))
 		}
 	}
 	switch {

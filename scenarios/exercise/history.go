@@ -10,13 +10,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/check"
-	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/history"
 	"github.com/ddsctl/ddsctl/scenarios/history/drive"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
 
 // searchTimeout limits the search for a valid order of operations. A test shortens it.
@@ -146,14 +146,14 @@ func gradeHistory(h format.History, s Sample) Check {
 	default:
 		c.Verdict = expect.Fails
 	}
-	var misses []load.Outcome
+	var misses []hostload.Outcome
 	for _, name := range slices.Sorted(maps.Keys(h.Counts)) {
 		if err := history.Model(h.Model).Counted(name); err != nil {
 			c.Verdict, c.Why = expect.Unknown, err.Error()
 			return c
 		}
 		if count := float64(result.Counts[name]); !h.Counts[name].Contains(count) {
-			misses = append(misses, load.Weigh(countMiss(name, h.Counts[name], count, s.Disturbance)))
+			misses = append(misses, hostload.Weigh(countMiss(name, h.Counts[name], count, s.Disturbance)))
 		}
 	}
 	if len(misses) > 0 && c.Verdict == expect.Holds { // nothing excuses a violation

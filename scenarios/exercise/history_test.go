@@ -14,12 +14,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/history"
 	"github.com/ddsctl/ddsctl/scenarios/history/drive"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
 
 // tally is a lab whose counter loses one addition out of every loses, and does not change while a fault is active.
@@ -236,7 +236,7 @@ func TestTooFewOperationsOnAStarvedMachineGiveNoVerdict(t *testing.T) {
 		idle, evidence := counts(t, &tally{loses: loses}, historyTask(h), "")
 		require.Equal(t, expect.Fails, idle.Verdict)
 
-		evidence.Checks[0].Disturbance = load.Starving
+		evidence.Checks[0].Disturbance = hostload.Starving
 		require.Equal(t, want, Grade(historyTask(h), evidence).Verdict)
 	}
 }

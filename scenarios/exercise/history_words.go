@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/history"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 )
 
 // outcomeWords describes, for each model, a history in which it holds and one in which it fails.

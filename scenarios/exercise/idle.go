@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/check"
-	"github.com/ddsctl/ddsctl/internal/judge/period"
-	"github.com/ddsctl/ddsctl/internal/judge/work"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
+	"github.com/ddsctl/ddsctl/scenarios/judge/period"
+	"github.com/ddsctl/ddsctl/scenarios/judge/work"
 )
 
 // workTimeout is for how long a node must have been watched before it counts as idle.

@@ -6,20 +6,20 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/check"
-	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/history"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
 
 // whyDisturbed is the reason of a check whose verdict a busy machine can have changed. It does not give that away.
 const whyDisturbed = "the measurement was disturbed"
 
-// weigh applies what load.Weigh has said about the failure of a check.
-func (c *Check) weigh(o load.Outcome) {
+// weigh applies what hostload.Weigh has said about the failure of a check.
+func (c *Check) weigh(o hostload.Outcome) {
 	c.weight = o
-	if o == load.Excused || o == load.Doubtful {
+	if o == hostload.Excused || o == hostload.Doubtful {
 		c.Verdict, c.Why = expect.Unknown, whyDisturbed
 	}
 }
@@ -37,24 +37,24 @@ func strainOf(c Check, s *Sample) string {
 }
 
 // outcomeOf returns what a sample with a grade says about the learner's work.
-func outcomeOf(c Check, s Sample) load.Outcome {
+func outcomeOf(c Check, s Sample) hostload.Outcome {
 	switch {
 	case c.Verdict == expect.Holds:
-		return load.Held
-	case c.weight != load.Inconclusive:
+		return hostload.Held
+	case c.weight != hostload.Inconclusive:
 		return c.weight
 	case strainOf(c, &s) != "":
-		return load.Inconclusive
+		return hostload.Inconclusive
 	}
-	return load.Failed // or it is unknown for a reason that another try does not remove
+	return hostload.Failed // or it is unknown for a reason that another try does not remove
 }
 
 // announcer is a Lab that tells the learner of each repetition. Otherwise only Options.Progress does.
 type announcer interface{ Announce(again string) }
 
-// settled takes samples by the rule of load.Settle, and returns the one that counts.
+// settled takes samples by the rule of hostload.Settle, and returns the one that counts.
 func (c *collector) settled(ctx context.Context, take func() Sample, grade func(Sample) Check) Sample {
-	sample, outcome, _ := load.Settle(func(again string) (Sample, load.Outcome, error) {
+	sample, outcome, _ := hostload.Settle(func(again string) (Sample, hostload.Outcome, error) {
 		c.say.repeats(again)
 		if lab, ok := c.lab.(announcer); ok && again != "" {
 			lab.Announce(again)
@@ -63,9 +63,9 @@ func (c *collector) settled(ctx context.Context, take func() Sample, grade func(
 		return s, outcomeOf(grade(s), s), ctx.Err() // the caller reports the end of ctx
 	})
 	c.say.repeats("")
-	if outcome == load.Missed {
+	if outcome == hostload.Missed {
 		sample.Problem = ""
-		sample.note(check.Unmeasured(errors.New(load.NotRepeated)))
+		sample.note(check.Unmeasured(errors.New(hostload.NotRepeated)))
 	}
 	return sample
 }
@@ -79,7 +79,7 @@ func (c *collector) noteDisturbance(begin time.Time, sample *Sample) {
 	case c.seen == nil || time.Since(begin) < time.Second: // a quick result is not about time
 		return
 	}
-	sample.Disturbance = load.Of(c.seen.Since(begin))
+	sample.Disturbance = hostload.Of(c.seen.Since(begin))
 }
 
 // byTester reports whether a check runs the tester of a program or a design. The tester says what kind of failure it
@@ -91,39 +91,39 @@ func byTester(c format.Check) bool {
 }
 
 // weighFigure weighs an expectation that has failed.
-func weighFigure(e expect.Expectation, r expect.Result, waits load.Disturbance) load.Outcome {
+func weighFigure(e expect.Expectation, r expect.Result, waits hostload.Disturbance) hostload.Outcome {
 	if e.InDoubt(r, waits) {
-		return load.Excused
+		return hostload.Excused
 	}
-	f := load.Failure{Waits: waits}
-	if e.InDoubt(r, load.Starving) {
-		f.Kind = load.Late
+	f := hostload.Failure{Waits: waits}
+	if e.InDoubt(r, hostload.Starving) {
+		f.Kind = hostload.Late
 	}
-	return load.Weigh(f)
+	return hostload.Weigh(f)
 }
 
 // failureOf describes a step or a command that has failed with a message.
-func failureOf(s Sample, message string) load.Failure {
-	f := load.Failure{Kind: load.Unclear, Waits: s.Disturbance}
+func failureOf(s Sample, message string) hostload.Failure {
+	f := hostload.Failure{Kind: hostload.Unclear, Waits: s.Disturbance}
 	if s.Late || check.TimedOut(message) {
-		f.Kind = load.Late
+		f.Kind = hostload.Late
 	}
 	return f
 }
 
 // missOf describes a number that is out of its range. One that has to be exact is wrong, however near it is.
-func missOf(want format.Range, number float64, waits load.Disturbance) load.Failure {
+func missOf(want format.Range, number float64, waits hostload.Disturbance) hostload.Failure {
 	if want.Min != nil && want.Max != nil && *want.Min == *want.Max {
-		return load.Failure{Kind: load.Wrong}
+		return hostload.Failure{Kind: hostload.Wrong}
 	}
-	return load.Miss(load.Other, number, check.Nearest(want, number), waits)
+	return hostload.Miss(hostload.Other, number, check.Nearest(want, number), waits)
 }
 
 // countMiss describes a count of a history that is out of its range. Too few operations are a lack of throughput.
-func countMiss(name string, want format.Range, count float64, waits load.Disturbance) load.Failure {
+func countMiss(name string, want format.Range, count float64, waits hostload.Disturbance) hostload.Failure {
 	isWork := name == string(history.OK) || name == "operations"
 	if isWork && want.Min != nil && want.Max == nil {
-		return load.Miss(load.Throughput, count, *want.Min, waits)
+		return hostload.Miss(hostload.Throughput, count, *want.Min, waits)
 	}
 	return missOf(want, count, waits)
 }

@@ -12,12 +12,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
 
 // crowded is a lab on a fully used machine. Its requests take 100 ms plus the time that it waits for a processor.
@@ -100,8 +100,8 @@ func TestADisturbedCheckIsRepeated(t *testing.T) {
 }
 
 func TestLoadExcusesACommandOnlyIfItCanExplainItsResult(t *testing.T) {
-	waits, stalls := load.Disturbance{Typical: 0.03, Longest: 0.1}, load.Disturbance{Longest: 2, Stalled: 0.2}
-	verdict := func(command format.Command, output string, d load.Disturbance) expect.Verdict {
+	waits, stalls := hostload.Disturbance{Typical: 0.03, Longest: 0.1}, hostload.Disturbance{Longest: 2, Stalled: 0.2}
+	verdict := func(command format.Command, output string, d hostload.Disturbance) expect.Verdict {
 		ex := format.Exercise{Do: &format.Do{Checks: []format.Check{{Command: &command}}}}
 		return Grade(ex, Evidence{Checks: []Sample{{Ran: true, Output: output, Disturbance: d}}}).Verdict
 	}
@@ -114,9 +114,9 @@ func TestLoadExcusesACommandOnlyIfItCanExplainItsResult(t *testing.T) {
 	exact := format.Command{Number: &format.Range{Min: new(100.0), Max: new(100.0)}}
 	require.Equal(t, expect.Fails, verdict(exact, "99", stalls))
 	const timeout = "Get https://legacy/: context deadline exceeded"
-	require.Equal(t, expect.Unknown, verdict(yes, timeout, load.Starving))
-	require.Equal(t, expect.Fails, verdict(yes, "no", load.Starving))
-	require.Equal(t, expect.Fails, verdict(yes, timeout, load.Disturbance{}))
+	require.Equal(t, expect.Unknown, verdict(yes, timeout, hostload.Starving))
+	require.Equal(t, expect.Fails, verdict(yes, "no", hostload.Starving))
+	require.Equal(t, expect.Fails, verdict(yes, timeout, hostload.Disturbance{}))
 	require.Equal(t, expect.Holds, verdict(hundred, "100", waits))
 
 	ex := task()
@@ -126,16 +126,16 @@ func TestLoadExcusesACommandOnlyIfItCanExplainItsResult(t *testing.T) {
 }
 
 func TestANodeThatIsLateAfterAStepCostsNoPointsOnAStarvedMachine(t *testing.T) {
-	verdict := func(problem error, d load.Disturbance) expect.Verdict {
+	verdict := func(problem error, d hostload.Disturbance) expect.Verdict {
 		ex := format.Exercise{Do: &format.Do{Checks: []format.Check{{Command: &format.Command{}}}}}
 		sample := Sample{Disturbance: d}
 		sample.note(problem)
 		return Grade(ex, Evidence{Checks: []Sample{sample}}).Verdict
 	}
 	late := fmt.Errorf("heal: %w", &ready.TimeoutError{Service: "etcd-a", Last: errors.New("refused")})
-	starved := load.Disturbance{Typical: 0.05, Longest: 0.2}
+	starved := hostload.Disturbance{Typical: 0.05, Longest: 0.2}
 	require.Equal(t, expect.Unknown, verdict(late, starved))
-	require.Equal(t, expect.Fails, verdict(late, load.Disturbance{Typical: 0.01, Longest: 0.05}))
+	require.Equal(t, expect.Fails, verdict(late, hostload.Disturbance{Typical: 0.01, Longest: 0.05}))
 	require.Equal(t, expect.Fails, verdict(errors.New("etcd-a has exited"), starved))
 }
 
@@ -153,7 +153,7 @@ func TestAMissOnABusyMachineFailsOnlyIfItRepeats(t *testing.T) {
 		result, _ := timed(t, c.lab, ex, "", Options{})
 		require.Equal(t, c.verdict, result.Verdict, name)
 		require.Equal(t, c.verdict == expect.Unknown, result.Strain != "", name)
-		require.Equal(t, c.verdict == expect.Unknown, result.Checks[0].Why == load.NotRepeated, name)
+		require.Equal(t, c.verdict == expect.Unknown, result.Checks[0].Why == hostload.NotRepeated, name)
 	}
 }
 
@@ -196,5 +196,5 @@ func TestAWindowWithoutSamplesOnABusyMachineIsMeasuredAgain(t *testing.T) {
 	result, _ = timed(t, &unreported{crowded{waited: 0.4, lasts: time.Hour}, time.Hour}, ex, "", Options{})
 	require.Equal(t, expect.Unknown, result.Verdict)
 	require.Contains(t, result.Checks[0].Why, "no measurement of succeeded")
-	require.Contains(t, result.Strain, load.Mark)
+	require.Contains(t, result.Strain, hostload.Mark)
 }

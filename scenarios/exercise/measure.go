@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/impact"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
 )
 
 // maxAnticipation is how long Anticipate waits for an answer. It keeps all Snapshots in the meantime.

@@ -9,12 +9,11 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
-	"github.com/ddsctl/ddsctl/internal/base/text/narration"
-	"github.com/ddsctl/ddsctl/internal/judge/check"
-	"github.com/ddsctl/ddsctl/internal/judge/timing"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
+	"github.com/ddsctl/ddsctl/scenarios/lesson/timing"
 )
 
 // Estimates for what has no declared duration.
@@ -216,5 +215,5 @@ func (n *narrator) step(step format.Step) (done func()) {
 // faultWords describes the effect of the arguments of `ddsctl fault inject`.
 func faultWords(args []string) string {
 	spec, _ := fault.Parse(args) // the step reports a mistake
-	return narration.Fault(spec.Kind, spec.Targets...)
+	return NarrateFault(spec.Kind, spec.Targets...)
 }

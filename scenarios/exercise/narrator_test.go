@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/judge/timing"
+	"github.com/ddsctl/ddsctl/scenarios/lesson/timing"
 )
 
 func TestATaskOfTheCatalogueShowsItsMeasuredTime(t *testing.T) {

@@ -6,11 +6,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/answer"
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/judge/load"
+	"github.com/ddsctl/ddsctl/labs/answer"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
 
 // whyUnlike is the reason why a measurement that is far from the author's number grades no answer.
@@ -33,7 +33,7 @@ func gradeNumber(ex format.Exercise, e Evidence) Check {
 		c.Why = why
 		return c
 	}
-	c.Measured = withUnit(figure.Rounded(measured), n.Unit)
+	c.Measured = withUnit(numfmt.Rounded(measured), n.Unit)
 	control, _ := answer.ControlOf(ex) // the linter reports one that cannot be read
 	if control != nil && !control.Confirms(n.Tolerance, measured) {
 		c.Expected, c.Why = "about "+withUnit(control.Right, n.Unit), whyUnlike
@@ -44,7 +44,7 @@ func gradeNumber(ex format.Exercise, e Evidence) Check {
 	c.Expected = fmt.Sprintf("%s to %s", withUnit(low, n.Unit), withUnit(high, n.Unit))
 	switch {
 	case control == nil && predictionInDoubt(*n, e.Measure.Disturbance, guess, measured):
-		c.weigh(load.Excused)
+		c.weigh(hostload.Excused)
 	case accepted.Contains(guess), withUnit(guess, n.Unit) == c.Measured: // the screen shows it rounded
 		c.Verdict, c.Points = expect.Holds, float64(ex.Worth())
 	case guess < accepted.Low:
@@ -59,13 +59,13 @@ func gradeNumber(ex format.Exercise, e Evidence) Check {
 var secondsPer = map[string]float64{"s": 1, "ms": 1e-3}
 
 // predictionInDoubt treats the prediction for a question without a control as a bound that the lab has to meet.
-func predictionInDoubt(n format.Number, d load.Disturbance, predicted, measured float64) bool {
-	quantity, scale := load.Other, cmp.Or(n.Measure.Scale, 1)
+func predictionInDoubt(n format.Number, d hostload.Disturbance, predicted, measured float64) bool {
+	quantity, scale := hostload.Other, cmp.Or(n.Measure.Scale, 1)
 	if value, err := expect.CompileValue(n.Measure.Value); err == nil {
 		quantity = value.Quantity()
 	}
-	if seconds, ok := secondsPer[n.Unit]; ok && quantity == load.Other {
-		quantity, scale = load.Latency, 1/seconds
+	if seconds, ok := secondsPer[n.Unit]; ok && quantity == hostload.Other {
+		quantity, scale = hostload.Latency, 1/seconds
 	}
 	near := answer.Around(n.Tolerance, predicted)
 	bound := min(max(measured, near.Low), near.High)

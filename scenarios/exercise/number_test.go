@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
 
 func withControl(t *testing.T, ex format.Exercise, control string) format.Exercise {
@@ -33,14 +33,14 @@ func TestAMeasurementFarFromTheAuthorsNumberGradesNobody(t *testing.T) {
 		r := Grade(today(t, "replicated-service/one-less"), e)
 		assert.Equal(t, expect.Unknown, r.Verdict, e.Answer)
 		assert.Equal(t, []string{"65 %", whyUnlike}, []string{r.Checks[0].Measured, r.Checks[0].Why})
-		assert.Contains(t, r.Strain, load.Mark)
+		assert.Contains(t, r.Strain, hostload.Mark)
 	}
 }
 
 func TestTheRightNumberPassesAndATypicalMistakeFailsWhateverIsMeasured(t *testing.T) {
 	ex := printing(t, "faas-2fa/too-many")
 	verdict := func(answer string, measured int) expect.Verdict {
-		sample := &Sample{Ran: true, Output: fmt.Sprint(measured), Disturbance: load.Starving}
+		sample := &Sample{Ran: true, Output: fmt.Sprint(measured), Disturbance: hostload.Starving}
 		return Grade(ex, Evidence{Answer: answer, Measure: sample}).Verdict
 	}
 	for measured := range 140 {
@@ -74,7 +74,7 @@ func TestAMeasurementThatIsFarOffIsRepeated(t *testing.T) {
 		strain  string
 	}{
 		"the machine calms down": {&crowded{waited: 0.04, lasts: 12 * time.Second}, "100", expect.Holds, 2, "^$"},
-		"it stays busy":          {&crowded{waited: 0.04, lasts: time.Hour}, "100", expect.Unknown, 3, load.Mark},
+		"it stays busy":          {&crowded{waited: 0.04, lasts: time.Hour}, "100", expect.Unknown, 3, hostload.Mark},
 		"the lab is another one": {&crowded{}, "500", expect.Unknown, 3, "not busy.*afresh"},
 	} {
 		result, _ := timed(t, c.lab, withControl(t, latency(), c.control), c.control, Options{})

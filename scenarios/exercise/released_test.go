@@ -21,10 +21,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/answer"
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/answer"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 )
 
 var update = flag.Bool("update", false, "write the criteria of a new release, and add changed ones to earlier.json")
@@ -175,7 +175,7 @@ func acceptedNumbers(ex format.Exercise, isKeyed bool) map[float64]answer.Span {
 		}
 		limits := format.Range{Min: control.Min, Max: control.Max}
 		looksWrong := slices.ContainsFunc(control.Wrong, func(wrong float64) bool {
-			return wrong == figure.Rounded(measured) || (span.Contains(wrong) && !limits.Contains(wrong))
+			return wrong == numfmt.Rounded(measured) || (span.Contains(wrong) && !limits.Contains(wrong))
 		})
 		isRight := span.Contains(measured) && !looksWrong
 		if measured >= 0 && isNear && (!isKeyed || isRight) {

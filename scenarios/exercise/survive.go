@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/judge/load"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
 
 // explorable adapts a Lab for package explore.
@@ -64,7 +64,7 @@ func (c *collector) survive(ctx context.Context, s format.Survive, sample *Sampl
 // gradeSurvival judges the worst fault.
 func gradeSurvival(s format.Survive, sample Sample) Check {
 	allowed := cmp.Or(s.Errors, 0.05)
-	c := Check{Verdict: expect.Unknown, Expected: "at most " + figure.Percent(allowed) + " of the requests fail during each fault", Why: "no fault was tried"}
+	c := Check{Verdict: expect.Unknown, Expected: "at most " + numfmt.Percent(allowed) + " of the requests fail during each fault", Why: "no fault was tried"}
 	if sample.Explored == nil || len(sample.Explored.Outcomes) == 0 {
 		return c
 	}
@@ -76,7 +76,7 @@ func gradeSurvival(s format.Survive, sample Sample) Check {
 			failed = max(failed, e.Failed)
 		}
 		if failed > worst {
-			worst, c.Measured = failed, figure.Percent(failed)+" during "+o.Words()
+			worst, c.Measured = failed, numfmt.Percent(failed)+" during "+o.Words()
 		}
 		switch {
 		case o.Recovered != nil && !*o.Recovered:
@@ -89,7 +89,7 @@ func gradeSurvival(s format.Survive, sample Sample) Check {
 		}
 	}
 	if c.Verdict == expect.Fails {
-		c.weigh(load.Weigh(load.Miss(load.FailedShare, worst, allowed, sample.Disturbance)))
+		c.weigh(hostload.Weigh(hostload.Miss(hostload.FailedShare, worst, allowed, sample.Disturbance)))
 	}
 	return c
 }

@@ -8,16 +8,15 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/answer"
-	"github.com/ddsctl/ddsctl/internal/judge/load"
-	"github.com/ddsctl/ddsctl/internal/judge/observe"
+	"github.com/ddsctl/ddsctl/labs/answer"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/scenarios/internal/stored"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
+	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 )
 
 const (
@@ -73,7 +72,7 @@ func (c *collector) watchNumber(ctx context.Context, n format.Number, sample *Sa
 		scale := math.Abs(cmp.Or(m.Scale, 1))
 		return known && margin*scale <= maxMargin*answer.Allowed(n.Tolerance, measured*scale)
 	})
-	stored.Evidence(sample.Snapshots, func(s telemetry.Snapshot) telemetry.Snapshot {
+	telemetry.ForEvidence(sample.Snapshots, func(s telemetry.Snapshot) telemetry.Snapshot {
 		less := value.Reduce(s)
 		if c.options.Personal {
 			less.Traffic = s.Traffic
@@ -99,7 +98,7 @@ func (c *collector) watchCheck(ctx context.Context, check format.Check, sample *
 		}
 		return steady && e.Certain(run, window)
 	})
-	stored.Evidence(sample.Snapshots, e.Reduce)
+	telemetry.ForEvidence(sample.Snapshots, e.Reduce)
 }
 
 // final reports whether a verdict that no later value can change needs no more evidence. The rest of the window may
@@ -111,7 +110,7 @@ func final(e expect.Expectation, run expect.Run, mayFail bool) bool {
 	}
 	unverified := func(f telemetry.Fault) bool { return f.Verified != string(wire.Yes) }
 	faults := run.Snapshots[len(run.Snapshots)-1].Faults
-	return !slices.ContainsFunc(faults, unverified) && !e.InDoubt(r, load.Of(run.Snapshots))
+	return !slices.ContainsFunc(faults, unverified) && !e.InDoubt(r, hostload.Of(run.Snapshots))
 }
 
 // watch collects the Snapshots of a window, or of its beginning if that is enough, and those that show how its requests

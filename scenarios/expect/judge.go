@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 )
 
 // Run contains the data for evaluating expectations.

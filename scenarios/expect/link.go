@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
-	"github.com/ddsctl/ddsctl/internal/judge/period"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 )
 
 // onLinks returns the form of a metric that the labels from and to select: it counts the requests on links instead of
@@ -71,7 +71,7 @@ func (c call) links(s telemetry.Snapshot) (all []period.Stream) {
 // hasOutcomes reports whether a link's share of errors is known. A reply that cannot be read may be an error, too, so
 // there it is known only if all requests have failed.
 func hasOutcomes(r *telemetry.Requests) bool {
-	return r.ErrorRate != nil && (!opaque.Is(r.Protocol) || *r.ErrorRate == 1)
+	return r.ErrorRate != nil && (!reqkind.IsOpaque(r.Protocol) || *r.ErrorRate == 1)
 }
 
 // countedSince returns the samples without those whose requests on links were partly counted before from.

@@ -1,34 +1,34 @@
 package expect
 
-import "github.com/ddsctl/ddsctl/internal/judge/load"
+import "github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 
 // quantities contains the metrics that waiting for a processor changes in one direction.
-var quantities = map[string]load.Quantity{
-	"min_latency": load.Latency, "mean_latency": load.Latency, "p50": load.Latency,
-	"p90": load.TailLatency, "p95": load.TailLatency, "p99": load.TailLatency, "p999": load.TailLatency,
-	"max_latency": load.TailLatency,
-	"achieved":    load.Throughput, "succeeded": load.Throughput,
-	"slower": load.SlowShare, "errors": load.FailedShare,
+var quantities = map[string]hostload.Quantity{
+	"min_latency": hostload.Latency, "mean_latency": hostload.Latency, "p50": hostload.Latency,
+	"p90": hostload.TailLatency, "p95": hostload.TailLatency, "p99": hostload.TailLatency, "p999": hostload.TailLatency,
+	"max_latency": hostload.TailLatency,
+	"achieved":    hostload.Throughput, "succeeded": hostload.Throughput,
+	"slower": hostload.SlowShare, "errors": hostload.FailedShare,
 }
 
-func (c call) quantity() load.Quantity {
+func (c call) quantity() hostload.Quantity {
 	q := quantities[c.metric.name]
 	switch {
 	case c.function == "count", c.function == "increase":
-		return load.Other
-	case c.function == "max" && q == load.Latency:
-		return load.TailLatency
+		return hostload.Other
+	case c.function == "max" && q == hostload.Latency:
+		return hostload.TailLatency
 	}
 	return q
 }
 
 // Quantity returns how a busy machine changes the value.
-func (v Value) Quantity() load.Quantity { return v.call.quantity() }
+func (v Value) Quantity() hostload.Quantity { return v.call.quantity() }
 
 // InDoubt reports whether a disturbance of the measurement can have changed the verdict of a result of Judge.
-func (e Expectation) InDoubt(r Result, d load.Disturbance) bool {
+func (e Expectation) InDoubt(r Result, d hostload.Disturbance) bool {
 	q := e.call.quantity()
-	exactCount := q == load.Other && e.op == "=="
+	exactCount := q == hostload.Other && e.op == "=="
 	if r.Verdict == Unknown || r.Value == nil || exactCount {
 		return false
 	}

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
-	"github.com/ddsctl/ddsctl/internal/judge/period"
+	"github.com/ddsctl/ddsctl/lib/spelling"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 )
 
 // functions lists the functions that reduce a window to one value.

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/due"
-	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/due"
+	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 )
 
 // extremes returns the ends of open requests that make the value lowest and highest.

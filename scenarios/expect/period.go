@@ -4,8 +4,8 @@ import (
 	"math"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 )
 
 // SettleLimit is how long after the end of a period it is worth waiting for its open requests.

@@ -3,8 +3,8 @@ package expect
 import (
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/due"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/due"
 )
 
 // Reduce returns a copy of s with only the traffic, nodes and links that the expectation reads. Its verdict is the same

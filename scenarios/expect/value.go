@@ -3,8 +3,6 @@ package expect
 import (
 	"fmt"
 	"slices"
-
-	"github.com/ddsctl/ddsctl/internal/judge/subject"
 )
 
 // Value is a compiled expression without a comparison, such as errors{workload=shop} or max(p99).
@@ -42,8 +40,8 @@ func (v Value) String() string { return v.text }
 func (v Value) Dimension() Dimension { return v.call.dimension() }
 
 // Subject returns what the value is about.
-func (v Value) Subject() subject.Subject {
-	s := subject.Subject{Workload: v.call.labels["workload"], Final: v.call.function == "last"}
+func (v Value) Subject() Subject {
+	s := Subject{Workload: v.call.labels["workload"], Final: v.call.function == "last"}
 	s.Peak = v.call.function == "max"
 	if !v.call.metric.ofLinks {
 		s.Percentile = percentiles[v.call.metric.name]
@@ -51,21 +49,21 @@ func (v Value) Subject() subject.Subject {
 
 	switch name := v.call.metric.name; {
 	case !slices.Contains(v.call.metric.labels, "workload"):
-		s.Aspect = subject.Lab
+		s.Aspect = AboutLab
 	case name == "failed", name == "errors" && v.call.labels["by"] == "":
-		s.Aspect = subject.Failures
+		s.Aspect = AboutFailures
 	case name == "succeeded":
-		s.Aspect = subject.Successes
+		s.Aspect = AboutSuccesses
 	case name == "status":
-		s.Aspect = subject.Statuses
+		s.Aspect = AboutStatuses
 	case name == "misses":
-		s.Aspect = subject.Misses
+		s.Aspect = AboutMisses
 	case name == "share":
-		s.Aspect = subject.Servers
+		s.Aspect = AboutServers
 	case v.call.ofLatencies():
-		s.Aspect = subject.Latency
+		s.Aspect = AboutLatency
 	default:
-		s.Aspect = subject.Traffic
+		s.Aspect = AboutTraffic
 	}
 	return s
 }

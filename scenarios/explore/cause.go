@@ -6,13 +6,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/mark"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
 )
 
 // changes returns what is worse on the links in some Snapshots than at rest, and than just before the last fault.
-func (e *explorer) changes(snapshots []telemetry.Snapshot) []mark.Change {
-	return mark.Compare(slices.Concat(e.usual, e.lately), snapshots)
+func (e *explorer) changes(snapshots []telemetry.Snapshot) []symptom.Change {
+	return symptom.Compare(slices.Concat(e.usual, e.lately), snapshots)
 }
 
 // noteHealthy keeps the last Snapshots before a fault. A node that has restarted may behave differently than at rest.
@@ -31,7 +31,7 @@ func (e *explorer) causes(snapshots []telemetry.Snapshot, lasting bool) []Cause 
 			statuses[c.To] = cmp.Or(statuses[c.To], c.Status)
 			failing[link{c.From, c.To}] = true
 		}
-		if c.Kind == mark.NoAnswer && (isTarget(from) || from.Kind == "client") {
+		if c.Kind == symptom.NoAnswer && (isTarget(from) || from.Kind == "client") {
 			waits[link{c.From, c.To}] = c.Seconds
 		}
 	}

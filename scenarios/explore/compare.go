@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/judge/impact"
-	"github.com/ddsctl/ddsctl/internal/judge/load"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
+	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
 )
 
 // Change is a difference between two results for the same fault. Its Trial has the kind "none" if it is about the lab
@@ -135,7 +135,7 @@ func baselineChanges(before, after Result) []Change {
 			Before: Effect{Figures: was, Level: None}, After: Effect{Figures: now, Level: None}, Failed: now.Failed - was.Failed}
 		switch {
 		case c.failuresDiffer(DefaultRest.Seconds(), DefaultRest.Seconds()):
-			c.Was, c.Now, c.Worse = figure.Percent(was.Failed), figure.Percent(now.Failed), c.Failed > 0
+			c.Was, c.Now, c.Worse = numfmt.Percent(was.Failed), numfmt.Percent(now.Failed), c.Failed > 0
 		case !c.compareMedians(), after.loadExplains(now.P50, was.P50), before.loadExplains(was.P50, now.P50):
 			continue
 		}
@@ -153,7 +153,7 @@ func (c *Change) failuresDiffer(before, after float64) bool {
 
 // compareMedians describes a change of the latency, and reports whether there is one. Higher percentiles vary too much.
 func (c *Change) compareMedians() bool {
-	c.Was, c.Now, c.Worse = "p50 "+figure.Seconds(c.Before.P50), "p50 "+figure.Seconds(c.After.P50), c.After.P50 > c.Before.P50
+	c.Was, c.Now, c.Worse = "p50 "+numfmt.Seconds(c.Before.P50), "p50 "+numfmt.Seconds(c.After.P50), c.After.P50 > c.Before.P50
 	return muchSlower(c.After.P50, c.Before.P50) || muchSlower(c.Before.P50, c.After.P50)
 }
 
@@ -166,7 +166,7 @@ func (r Result) loadExplains(median, other float64) bool {
 	if r.AtRest == nil {
 		return r.Strain != ""
 	}
-	return r.AtRest.Backlog || !muchSlower(median-r.AtRest.Delay(load.Latency), other)
+	return r.AtRest.Backlog || !muchSlower(median-r.AtRest.Delay(hostload.Latency), other)
 }
 
 func effectChanges(first, second Result, before, after Outcome) []Change {
@@ -211,9 +211,9 @@ func (o Outcome) recoveryWords() string {
 	case o.Recovered == nil:
 		return "not needed"
 	case o.broken():
-		return "not within " + figure.Seconds(o.Recovery)
+		return "not within " + numfmt.Seconds(o.Recovery)
 	}
-	return figure.Seconds(o.Recovery)
+	return numfmt.Seconds(o.Recovery)
 }
 
 // harm describes the worst damage of a node, and ranks it.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/ddsctl/ddsctl/internal/judge/load"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/stretchr/testify/require"
 )
 
@@ -72,10 +72,10 @@ func TestAComparisonIgnoresChance(t *testing.T) {
 
 	busy := killedDB(func(r *Result, _ *Outcome) { r.Strain, r.Baseline[0].P50 = "the machine was busy", 0.2 })
 	require.Empty(t, busy.Since(killedDB(unchanged)).Changes, "an older result does not say how busy")
-	busy.AtRest = &load.Disturbance{Typical: 0.06, Longest: 0.1}
+	busy.AtRest = &hostload.Disturbance{Typical: 0.06, Longest: 0.1}
 	require.Empty(t, busy.Since(killedDB(unchanged)).Changes)
 	require.Empty(t, killedDB(unchanged).Since(busy).Changes)
-	busy.AtRest = &load.Disturbance{Typical: 0.01, Longest: 0.1}
+	busy.AtRest = &hostload.Disturbance{Typical: 0.01, Longest: 0.1}
 	require.Len(t, busy.Since(killedDB(unchanged)).Changes, 1, "such short waits do not explain 200 ms")
 
 	failing := func(share, rate float64) Result {

@@ -13,16 +13,16 @@ import (
 	"iter"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/internal/egress"
-	"github.com/ddsctl/ddsctl/internal/judge/impact"
-	"github.com/ddsctl/ddsctl/internal/judge/invariant"
-	"github.com/ddsctl/ddsctl/internal/judge/load"
-	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
+	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
+	"github.com/ddsctl/ddsctl/scenarios/judge/invariant"
+	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 )
 
 // Lab is the part of a lab that is needed. *live.Lab implements it for running labs, and *simulate.Lab for simulated ones,
@@ -138,7 +138,7 @@ type Result struct {
 	// Strain is a warning if the lab's programs had to wait for a processor, or "".
 	Strain string `json:"strain,omitempty"`
 	// AtRest is how they waited while the Baseline was measured. Older results do not have it.
-	AtRest *load.Disturbance `json:"disturbance_at_rest,omitempty"`
+	AtRest *hostload.Disturbance `json:"disturbance_at_rest,omitempty"`
 	// Healthy is the lab before the first fault, for the page's picture.
 	Healthy telemetry.Snapshot `json:"-"`
 }
@@ -203,8 +203,8 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 		r.Stopped = "interrupted"
 	}
 	r.Seconds = w.Now().Sub(r.Start).Seconds()
-	r.Strain = load.Of(w.Since(time.Time{})).Warning()
-	r.AtRest = new(load.Of(e.usual))
+	r.Strain = hostload.Of(w.Since(time.Time{})).Warning()
+	r.AtRest = new(hostload.Of(e.usual))
 	r.Findings = findings(r)
 	return r, nil
 }
@@ -301,7 +301,7 @@ func (e *explorer) rest(ctx context.Context) error {
 			return fmt.Errorf("%w: no request of %s has been answered", ErrUnfit, f.Workload)
 		}
 		if f.FailedShare() > maxFailing {
-			failed := figure.Percent(f.FailedShare())
+			failed := numfmt.Percent(f.FailedShare())
 			return hint.Wrap(
 				fmt.Errorf("%w: %s of the requests of %s fail without any fault", ErrUnfit, failed, f.Workload),
 				"`ddsctl lab status` and `ddsctl lab logs` show why")

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -164,7 +164,7 @@ func situation(t Trial) string {
 func effectWords(e Effect, baseline []Figures) string {
 	switch e.Level {
 	case Outage, Errors:
-		text := fmt.Sprintf("%s of the requests of %s fail", figure.Percent(e.Failed), e.Workload)
+		text := fmt.Sprintf("%s of the requests of %s fail", numfmt.Percent(e.Failed), e.Workload)
 		const late = 3 // seconds; most faults are noticed at once
 		if e.Felt != nil && *e.Felt >= late && e.Errors != "timeout" {
 			text += fmt.Sprintf(" after %.0f s", *e.Felt)
@@ -179,9 +179,9 @@ func effectWords(e Effect, baseline []Figures) string {
 			return ""
 		}
 		if base := baseline[i]; e.P50 > slowFactor*base.P50 && e.P50 > base.P50+slowSeconds {
-			return fmt.Sprintf("half of the requests of %s take more than %s instead of %s", e.Workload, figure.Seconds(e.P50), figure.Seconds(base.P50))
+			return fmt.Sprintf("half of the requests of %s take more than %s instead of %s", e.Workload, numfmt.Seconds(e.P50), numfmt.Seconds(base.P50))
 		}
-		return fmt.Sprintf("the slowest 1 %% of the requests of %s take more than %s instead of %s", e.Workload, figure.Seconds(e.P99), figure.Seconds(baseline[i].P99))
+		return fmt.Sprintf("the slowest 1 %% of the requests of %s take more than %s instead of %s", e.Workload, numfmt.Seconds(e.P99), numfmt.Seconds(baseline[i].P99))
 	case Unknown, None:
 	}
 	return ""

@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/ddsctl/ddsctl/internal/judge/check"
-	"github.com/ddsctl/ddsctl/internal/judge/invariant"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
+	"github.com/ddsctl/ddsctl/scenarios/judge/invariant"
 )
 
 // invariants returns the lab for measuring its invariants.

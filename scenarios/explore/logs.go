@@ -10,7 +10,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/printable"
+	"github.com/ddsctl/ddsctl/runtime/crashlog"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -44,7 +44,7 @@ func (w *lineWriter) Write(b []byte) (int, error) {
 	for _, c := range b {
 		if c == '\n' {
 			w.lines, w.open = append(w.lines, string(w.open)), w.open[:0]
-		} else if len(w.open) < 8*printable.MaxLength {
+		} else if len(w.open) < 8*crashlog.MaxLineLength {
 			w.open = append(w.open, c)
 		}
 	}
@@ -95,7 +95,7 @@ func (e *explorer) newLogs(ctx context.Context, o Outcome, begin time.Time) []Lo
 		line := telling(lines, func(kind string) bool { return e.logged[node.Service+kind] })
 		if kind := variable.ReplaceAllString(line, "0"); line != "" && !shown[kind] {
 			shown[kind] = true
-			all = append(all, LogLine{Node: name, Text: printable.Line(line)})
+			all = append(all, LogLine{Node: name, Text: crashlog.PrintableLine(line)})
 		}
 		if len(all) == maxLogLines {
 			break

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/check"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 )
 
 // lookupTimeout is far more than a name server needs to answer that a name is unknown.

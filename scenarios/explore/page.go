@@ -7,9 +7,9 @@ import (
 	"io"
 	"sync"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
+	"github.com/ddsctl/ddsctl/lib/draw/vector"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/scenarios/report"
-	"github.com/ddsctl/ddsctl/scenarios/report/scene"
 )
 
 //go:embed page.html
@@ -17,7 +17,7 @@ var pageText string
 
 var page = sync.OnceValue(func() *template.Template {
 	return template.Must(template.New("page").Funcs(template.FuncMap{
-		"percent": figure.Percent, "seconds": figure.Seconds, "command": Finding.Command, "cell": Effect.Cell, "words": Trial.Words, "deref": func(b *bool) bool { return *b },
+		"percent": numfmt.Percent, "seconds": numfmt.Seconds, "command": Finding.Command, "cell": Effect.Cell, "words": Trial.Words, "deref": func(b *bool) bool { return *b },
 		"topology": Result.topology,
 	}).Parse(pageText))
 })
@@ -29,23 +29,23 @@ func HTML(w io.Writer, r Result) error { return page().Execute(w, r) }
 func (e Effect) Cell() string {
 	switch e.Level {
 	case Outage, Errors:
-		return figure.Percent(e.Failed)
+		return numfmt.Percent(e.Failed)
 	case Slow:
-		return "p99 " + figure.Seconds(e.P99)
+		return "p99 " + numfmt.Seconds(e.P99)
 	case None:
 		return "-"
 	}
 	return "unknown"
 }
 
-var colors = map[Level]scene.Color{Outage: scene.Bad, Errors: scene.Series2, Slow: scene.Series4, None: scene.Good, Unknown: scene.Faint}
+var colors = map[Level]vector.Color{Outage: vector.Bad, Errors: vector.Series2, Slow: vector.Series4, None: vector.Good, Unknown: vector.Faint}
 
 // topology draws the lab with each node and link in the colour of the worst effect that users noticed of its failure.
 func (r Result) topology() (template.HTML, error) {
 	if len(r.Healthy.Nodes) == 0 {
 		return "", nil
 	}
-	colored := map[string]scene.Color{}
+	colored := map[string]vector.Color{}
 	for target, level := range r.harm() {
 		colored[target] = colors[level]
 	}

@@ -5,8 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/access"
-	"github.com/ddsctl/ddsctl/internal/base/requests/chatter"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -36,13 +35,13 @@ func carriesWork(l telemetry.Link) bool {
 		return hasRequests || l.Forward.PacketsPerSecond > 0 || l.Forward.BytesPerSecond > 0
 	}
 	return slices.ContainsFunc(l.Requests.Operations, func(o telemetry.Operation) bool {
-		return o.Rate > 0 && !chatter.Is(o.Name)
+		return o.Rate > 0 && !reqkind.IsBackground(o.Name)
 	})
 }
 
 func carriesWrites(l telemetry.Link) bool {
 	return l.Requests != nil && slices.ContainsFunc(l.Requests.Operations, func(o telemetry.Operation) bool {
-		return o.Rate > 0 && access.Writes(l.Requests.Protocol, o.Name)
+		return o.Rate > 0 && reqkind.Writes(l.Requests.Protocol, o.Name)
 	})
 }
 

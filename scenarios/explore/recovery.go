@@ -6,16 +6,15 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/impact"
-	"github.com/ddsctl/ddsctl/internal/judge/observe"
-	"github.com/ddsctl/ddsctl/internal/judge/rest"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
+	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 )
 
 // awaitSteady waits until two Snapshots in a row after from are undisturbed. It returns the time until the first of
 // them, or false if the time for a recovery is over.
-func (e *explorer) awaitSteady(ctx context.Context, from time.Time, d rest.Disturbance) (time.Duration, bool, error) {
-	calm := rest.Steady(rest.TwoSnapshots, d)
+func (e *explorer) awaitSteady(ctx context.Context, from time.Time, d observe.Disturbance) (time.Duration, bool, error) {
+	calm := observe.Steady(observe.TwoSnapshots, d)
 	err := e.watcher.Await(ctx, from, from.Add(e.options.Recovery), calm.Reached)
 	switch {
 	case errors.Is(err, observe.ErrTimeout):

@@ -10,10 +10,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/step"
 )
 
 // starter is a Lab that can start a node that has exited.

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/explore/saved"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -36,14 +35,14 @@ func (r Result) Test(o Outcome, s Setup) (Test, bool) {
 		return Test{}, false
 	}
 	options := s.Options.withDefaults()
-	t := Test{Name: saved.Name(o.Words()), Fails: o.broken() || len(o.Violations) > 0}
+	t := Test{Name: ScenarioName(o.Words()), Fails: o.broken() || len(o.Violations) > 0}
 	var b strings.Builder
 	if t.Fails {
 		b.WriteString("# Made by ddsctl explore. The system did not recover completely then, so this test fails until that is fixed.\n")
 	} else {
 		b.WriteString("# Made by ddsctl explore. The expectations hold for the system as it was then.\n")
 	}
-	b.WriteString(saved.Head(capital(situation(o.Trial)), s.Lab, s.Variant, s.Workloads))
+	b.WriteString(ScenarioHead(capital(situation(o.Trial)), s.Lab, s.Variant, s.Workloads))
 
 	within := time.Duration(math.Ceil(2*o.Recovery)+5) * time.Second
 	if o.broken() {
@@ -54,7 +53,7 @@ func (r Result) Test(o Outcome, s Setup) (Test, bool) {
 	for _, i := range options.Invariants {
 		patience := cmp.Or(i.Within.Std(), options.Recovery)
 		if i.Command != nil {
-			commands += saved.CommandStep(i, patience)
+			commands += CommandStep(i, patience)
 			continue
 		}
 		expectations, length = append(expectations, fmt.Sprintf("%s after heal within %v", i.Expect, within+patience)), max(length, within+patience)
@@ -64,7 +63,7 @@ func (r Result) Test(o Outcome, s Setup) (Test, bool) {
 		commands = "    steps:\n" + commands
 	}
 	fmt.Fprintf(&b, "phases:\n  - name: healthy\n    for: 8s\n%s  - name: fault\n    for: %v\n", commands, options.Hold)
-	fmt.Fprintf(&b, "    steps:\n      - {name: break, inject: %s}\n", saved.List(o.Fault))
+	fmt.Fprintf(&b, "    steps:\n      - {name: break, inject: %s}\n", ScenarioList(o.Fault))
 	fmt.Fprintf(&b, "  - name: recovery\n    for: %v\n    steps:\n      - {name: heal, heal: break}\n"+
 		"  - name: recovered\n    for: %v\n", length, stays)
 	b.WriteString(commands + "expect:\n")

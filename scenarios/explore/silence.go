@@ -3,8 +3,8 @@ package explore
 import (
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/judge/mark"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
 )
 
 // Lost is a link that carried requests in the healthy lab, and that its node no longer uses although the other one runs again.
@@ -83,8 +83,8 @@ func (e *explorer) stopped(lost []link, after usage, explained bool) []Damage {
 // waitedFor reports whether callers wait for a node. They may send nothing else meanwhile, although the node has work.
 func (e *explorer) waitedFor(node string) bool {
 	now := e.watcher.Last().Time
-	return slices.ContainsFunc(e.changes(e.watcher.Since(now.Add(-recently))), func(c mark.Change) bool {
-		return c.To == node && c.Kind == mark.NoAnswer && !c.Last.Before(now)
+	return slices.ContainsFunc(e.changes(e.watcher.Since(now.Add(-recently))), func(c symptom.Change) bool {
+		return c.To == node && c.Kind == symptom.NoAnswer && !c.Last.Before(now)
 	})
 }
 

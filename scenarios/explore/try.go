@@ -7,13 +7,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/impact"
-	"github.com/ddsctl/ddsctl/internal/judge/invariant"
-	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
+	"github.com/ddsctl/ddsctl/scenarios/judge/invariant"
+	"github.com/ddsctl/ddsctl/scenarios/step"
 )
 
 // Outcome is what happened during and after a fault.

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/impact"
-	"github.com/ddsctl/ddsctl/internal/judge/observe"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
+	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 )
 
 // simulation is a lab whose time only passes while its Snapshots are read.

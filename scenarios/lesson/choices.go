@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/answer"
+	"github.com/ddsctl/ddsctl/labs/answer"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/section"
-	"github.com/ddsctl/ddsctl/internal/judge/answered"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/scenarios/lesson/answeredby"
 )
 
 // Of returns the steps of a lab's lesson: the situation, the steps that lab.yaml lists, and the explanation. If it
@@ -45,7 +45,7 @@ func Of(guide string, lab *format.Lab) []Step {
 	}
 	// With a step of its own, a lesson that a learner has finished would be open again.
 	if g.reading != "" {
-		more = append(more, "### "+section.FurtherReading, g.reading)
+		more = append(more, "### "+guidetext.FurtherReading, g.reading)
 	}
 	last := Step{ID: "why", Title: "Why", Text: strings.Join(why, "\n\n"), more: strings.Join(more, "\n\n")}
 	return append(steps, last)
@@ -59,10 +59,10 @@ func pair(steps []Step, lab *format.Lab) {
 			continue
 		}
 
-		switch by := answered.By(lab, question.Exercise.ID); by.Kind {
-		case answered.Experiment:
+		switch by := answeredby.By(lab, question.Exercise.ID); by.Kind {
+		case answeredby.Experiment:
 			question.experiment = &lab.Experiments[by.Index]
-		case answered.Show, answered.Exercise:
+		case answeredby.Show, answeredby.Exercise:
 			answer := &steps[by.Index]
 			question.answeredBy = answer.ID
 			answer.code = question.code + answer.code // it would give the answer away

@@ -5,7 +5,7 @@ import (
 	"encoding/hex"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/section"
+	"github.com/ddsctl/ddsctl/labs/guidetext"
 )
 
 // guide contains the parts of a guide.md.
@@ -24,9 +24,9 @@ func (g guide) situation() Step { return Step{ID: "situation", Title: g.title, T
 // parse divides a guide by its headings, which contain the words predict, do, watch, why and book, or are
 // "Further reading".
 func parse(text string) guide {
-	g := guide{sections: section.Subsections(text)}
-	texts := map[section.Kind]string{}
-	for _, s := range section.Split(text) {
+	g := guide{sections: guidetext.Subsections(text)}
+	texts := map[guidetext.SectionKind]string{}
+	for _, s := range guidetext.Sections(text) {
 		fenced := false
 		for line := range strings.Lines(s.Text) {
 			if strings.HasPrefix(line, "```") {
@@ -39,12 +39,12 @@ func parse(text string) guide {
 			}
 		}
 	}
-	part := func(kind section.Kind) string { return strings.TrimSpace(texts[kind]) }
-	g.intro, g.predict, g.watch = part(section.Intro), part(section.Predict), part(section.Watch)
-	g.reading = part(section.Reading)
-	g.do, g.why = commands(part(section.Do)), paragraphs(part(section.Why))
-	g.code = paragraphs(part(section.Code))
-	if text := part(section.Book); text != "" {
+	part := func(kind guidetext.SectionKind) string { return strings.TrimSpace(texts[kind]) }
+	g.intro, g.predict, g.watch = part(guidetext.Intro), part(guidetext.Predict), part(guidetext.Watch)
+	g.reading = part(guidetext.Reading)
+	g.do, g.why = commands(part(guidetext.Do)), paragraphs(part(guidetext.Why))
+	g.code = paragraphs(part(guidetext.Code))
+	if text := part(guidetext.Book); text != "" {
 		g.book = []Step{{ID: identify("book", text), Title: "In the book", Text: text}}
 	}
 	return g

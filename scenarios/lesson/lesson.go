@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/section"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/guidetext"
 )
 
 // Step is one step of a lesson.
@@ -89,7 +89,7 @@ func Steps(guide string, exercises []format.Exercise) []Step {
 	steps = slices.Concat(steps, g.why, g.code, g.book)
 	steps = append(steps, later...)
 	if g.reading != "" {
-		steps = append(steps, Step{ID: identify("why", g.reading), Title: section.FurtherReading, Text: g.reading})
+		steps = append(steps, Step{ID: identify("why", g.reading), Title: guidetext.FurtherReading, Text: g.reading})
 	}
 	return steps
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/chore"
+	"github.com/ddsctl/ddsctl/labs/guidetext"
 )
 
 // listing returns commands as a block of Markdown.
@@ -39,7 +39,7 @@ func (s Step) announced(typed int) string {
 		return s.listing(0, typed) + "\nThen you type a command yourself.\n"
 	}
 
-	shown := chore.Trim(s.Commands)
+	shown := guidetext.TrimChores(s.Commands)
 	more := len(s.Commands) - len(shown)
 	if more == 0 {
 		return s.listing(0, len(s.Commands))

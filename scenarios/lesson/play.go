@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/chore"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/guidetext"
 )
 
 // Screen shows texts and asks the learner.
@@ -161,7 +161,7 @@ func (p Player) step(ctx context.Context, s Step, number string) error {
 // conclude shows what follows the commands of a step.
 func (p Player) conclude(ctx context.Context, s Step) error {
 	if s.Declared == nil || s.Declared.Show == "" { // a declared step has claims instead
-		if slices.ContainsFunc(s.Commands, chore.Changes) {
+		if slices.ContainsFunc(s.Commands, guidetext.ChangesLab) {
 			if err := p.Lab.Look(ctx); err != nil {
 				return err
 			}

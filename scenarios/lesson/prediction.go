@@ -3,7 +3,7 @@ package lesson
 import (
 	"strconv"
 
-	"github.com/ddsctl/ddsctl/internal/answer"
+	"github.com/ddsctl/ddsctl/labs/answer"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/experiment"
 )
 
 // Explainer is implemented by Tasks that can keep the verdict on a choice back until the lab has shown the result.

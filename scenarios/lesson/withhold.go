@@ -4,15 +4,14 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/sample"
-	"github.com/ddsctl/ddsctl/internal/base/text/section"
+	"github.com/ddsctl/ddsctl/labs/guidetext"
 )
 
 // WithoutAnswers returns a guide without the parts that answer its questions: what its commands print, what to watch,
 // why it happens, and further reading. The note takes the place of the first hidden section.
 func WithoutAnswers(guide, note string) string {
 	var b strings.Builder
-	for _, s := range section.Split(sample.Remove(guide)) {
+	for _, s := range guidetext.Sections(guidetext.RemoveSamples(guide)) {
 		switch {
 		case !s.Kind.Answers():
 			b.WriteString(s.Heading + s.Text)

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/scenarios/script"
 )
@@ -20,7 +20,7 @@ func (f Found) Check(ctx context.Context, options labs.Options) error {
 	if len(entries) == 0 {
 		entries = []script.Compare{{}}
 	}
-	var problems mark.Problems
+	var problems diag.Problems
 	seen := map[string]bool{}
 	for i, entry := range entries {
 		at := "lab"
@@ -32,13 +32,13 @@ func (f Found) Check(ctx context.Context, options labs.Options) error {
 			options.Variant, at = entry.Variant, fmt.Sprintf("compare[%d].variant", i)
 		}
 		lab, err := labs.Open(ctx, f.Lab(), options)
-		var found mark.Problems
+		var found diag.Problems
 		if err != nil {
 			text := err.Error()
 			if next := hint.Of(err); next != "" {
 				text += "; " + next
 			}
-			found = mark.Problems{f.Scenario.Problem(at, "%s", text)}
+			found = diag.Problems{f.Scenario.Problem(at, "%s", text)}
 		} else if err := f.Scenario.Check(SettingOf(lab), entry); err != nil && !errors.As(err, &found) {
 			return err
 		}

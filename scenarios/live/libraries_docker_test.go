@@ -15,11 +15,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/judge/mark"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
 )
 
 // A library is one use of a client library in testdata/libraries. It runs in the services GROUP-before and GROUP-after.
@@ -136,7 +136,7 @@ func TestHealthyLibrariesLookHealthy(t *testing.T) {
 			}
 		}
 	}
-	var tracker mark.Tracker
+	var tracker symptom.Tracker
 	marked := map[string]string{} // reasons by node
 	findMarks := func(x telemetry.Snapshot) {
 		tracker.Add(x)

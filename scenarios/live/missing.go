@@ -5,9 +5,9 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/judge/diagram"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/collect"
+	"github.com/ddsctl/ddsctl/scenarios/diagram"
 )
 
 // watch yields the lab's Snapshots, with the nodes that are missing or offline according to its files.

@@ -3,7 +3,7 @@ package live
 import (
 	"context"
 
-	"github.com/ddsctl/ddsctl/internal/egress"
+	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/launch"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/client"

@@ -17,16 +17,14 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/observe"
-	"github.com/ddsctl/ddsctl/internal/judge/rest"
-	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/history/drive"
-	"github.com/ddsctl/ddsctl/scenarios/internal/stored"
+	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/script"
+	"github.com/ddsctl/ddsctl/scenarios/step"
 )
 
 // Lab is the part of a running lab that a scenario uses.
@@ -174,7 +172,7 @@ func (p *player) tell(e Event) {
 // receive reports a Snapshot, and returns what the record keeps of it.
 func (p *player) receive(s telemetry.Snapshot) telemetry.Snapshot {
 	p.tell(Event{Kind: EventSample, Now: &s})
-	return stored.Snapshot(s)
+	return telemetry.ForGrading(s)
 }
 
 // expiry returns the time until shortly after the planned end of the run.
@@ -216,7 +214,7 @@ func (p *player) prepare(ctx context.Context) error {
 
 // settle waits until the lab has been steady for the scenario's time.
 func (p *player) settle(ctx context.Context, seen *observe.Buffer) error {
-	calm := rest.Steady(p.script.Settle.Std(), unrest)
+	calm := observe.Steady(p.script.Settle.Std(), unrest)
 	err := seen.Await(ctx, seen.Last().Time.Add(-1), seen.Now().Add(settleTimeout), func(s telemetry.Snapshot) bool {
 		told := calm.Why()
 		reached := calm.Reached(s)
@@ -233,7 +231,7 @@ func (p *player) settle(ctx context.Context, seen *observe.Buffer) error {
 
 // unrest returns why a lab is not steady, or "" if it is.
 func unrest(s telemetry.Snapshot) string {
-	if why := rest.Unready(s); why != "" {
+	if why := observe.Unready(s); why != "" {
 		return why
 	}
 	if len(s.Faults) > 0 {

@@ -6,10 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/judge/observe"
-	"github.com/ddsctl/ddsctl/internal/judge/rest"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 )
 
 const (
@@ -39,9 +38,9 @@ func unrecovered(ctx context.Context, seen *observe.Buffer, start telemetry.Snap
 // damage describes how a Snapshot is worse than the one at the start, or returns "".
 func damage(start, now telemetry.Snapshot) string {
 	if share := failing(now); share > failing(start)+failureSlack {
-		return figure.Percent(share) + " of the requests fail"
+		return numfmt.Percent(share) + " of the requests fail"
 	}
-	return rest.Unready(now)
+	return observe.Unready(now)
 }
 
 // failing returns the share of the requests that fail.

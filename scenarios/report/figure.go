@@ -6,13 +6,13 @@ import (
 	"math"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/judge/curve"
+	"github.com/ddsctl/ddsctl/lib/draw/vector"
+	"github.com/ddsctl/ddsctl/scenarios/curve"
 	"github.com/ddsctl/ddsctl/scenarios/figure"
-	"github.com/ddsctl/ddsctl/scenarios/report/scene"
 )
 
 // figureChart draws measured values as connected dots, and formulas as thin dashed lines, over the parameter.
-func figureChart(f figure.Figure) *scene.Scene {
+func figureChart(f figure.Figure) *vector.Scene {
 	write := unitOf(f.Dimension)
 	low, high, most := math.Inf(1), math.Inf(-1), 0.0
 	var measured []float64 // values of the parameter
@@ -35,11 +35,11 @@ func figureChart(f figure.Figure) *scene.Scene {
 	frame := &frame{most: math.Ceil(most/distance) * distance}
 	frame.open(f.Title, names)
 	s := frame.scene
-	s.Bold(scene.Point{X: 0, Y: 14}, f.Title, 13, scene.Ink, scene.Start)
+	s.Bold(vector.Point{X: 0, Y: 14}, f.Title, 13, vector.Ink, vector.Start)
 	frame.values(write)
 	if len(measured) == 0 {
 		const text = "unknown: nothing was measured"
-		s.Text(scene.Point{X: chartWidth / 2, Y: chartHeight / 2}, text, 12, scene.Faint, scene.Middle)
+		s.Text(vector.Point{X: chartWidth / 2, Y: chartHeight / 2}, text, 12, vector.Faint, vector.Middle)
 		return s
 	}
 	x := across(f.Scale, low, high)
@@ -47,22 +47,22 @@ func figureChart(f figure.Figure) *scene.Scene {
 	last := math.Inf(-1)
 	for _, v := range slices.Compact(measured) {
 		at := x(v)
-		s.Line([]scene.Point{{X: at, Y: frame.top()}, {X: at, Y: frame.bottom()}}, scene.Style{Stroke: scene.Grid, Width: 1})
+		s.Line([]vector.Point{{X: at, Y: frame.top()}, {X: at, Y: frame.bottom()}}, vector.Style{Stroke: vector.Grid, Width: 1})
 		if at-last > 22 { // labels must not overlap
-			s.Text(scene.Point{X: at, Y: s.Height - 8}, fmt.Sprintf("%.6g", v), 10.5, scene.Faint, scene.Middle)
+			s.Text(vector.Point{X: at, Y: s.Height - 8}, fmt.Sprintf("%.6g", v), 10.5, vector.Faint, vector.Middle)
 			last = at
 		}
 	}
-	addLine(s, f.Parameter, scene.Faint)
+	addLine(s, f.Parameter, vector.Faint)
 	for _, remark := range curve.Remarks(f) {
-		addLine(s, remark, scene.Unsure)
+		addLine(s, remark, vector.Unsure)
 	}
 
-	var colors []scene.Color
-	place := func(p figure.Point) scene.Point { return scene.Point{X: x(p.X), Y: frame.y(p.Y)} }
+	var colors []vector.Color
+	place := func(p figure.Point) vector.Point { return vector.Point{X: x(p.X), Y: frame.y(p.Y)} }
 	for i, l := range f.Lines {
-		colors = append(colors, scene.Series(i))
-		drawLine(s, l, scene.Series(i), place)
+		colors = append(colors, vector.Series(i))
+		drawLine(s, l, vector.Series(i), place)
 	}
 	for i, l := range f.Lines {
 		if l.Formula != "" {
@@ -72,7 +72,7 @@ func figureChart(f figure.Figure) *scene.Scene {
 		side := max(10-3*float64(i), 4) // the dot of an earlier line stays visible behind it
 		for _, p := range l.Points {
 			at := place(p)
-			s.Box(at.X-side/2, at.Y-side/2, side, side, scene.Style{Fill: scene.Series(i), Round: side / 2},
+			s.Box(at.X-side/2, at.Y-side/2, side, side, vector.Style{Fill: vector.Series(i), Round: side / 2},
 				fmt.Sprintf("%s: %s at %.6g %s", l.Name, write(p.Y), p.X, f.Parameter))
 		}
 	}
@@ -81,14 +81,14 @@ func figureChart(f figure.Figure) *scene.Scene {
 }
 
 // drawLine draws the strokes of a measured line, or the thin line of a formula.
-func drawLine(s *scene.Scene, l figure.Drawn, color scene.Color, place func(figure.Point) scene.Point) {
-	style := scene.Style{Stroke: color, Width: 2}
+func drawLine(s *vector.Scene, l figure.Drawn, color vector.Color, place func(figure.Point) vector.Point) {
+	style := vector.Style{Stroke: color, Width: 2}
 	if l.Formula != "" {
 		style.Width, style.Dashed = 1, true
 	}
 
 	for _, segment := range curve.Segments(l) {
-		var points []scene.Point
+		var points []vector.Point
 		for _, p := range segment {
 			points = append(points, place(p))
 		}
@@ -97,10 +97,10 @@ func drawLine(s *scene.Scene, l figure.Drawn, color scene.Color, place func(figu
 }
 
 // addLine adds a line of text to the bottom of a chart.
-func addLine(s *scene.Scene, text string, color scene.Color) {
+func addLine(s *vector.Scene, text string, color vector.Color) {
 	const lineHeight = 15
 	s.Height += lineHeight
-	s.Text(scene.Point{X: (leftMargin + chartWidth) / 2, Y: s.Height - 8}, text, 10.5, color, scene.Middle)
+	s.Text(vector.Point{X: (leftMargin + chartWidth) / 2, Y: s.Height - 8}, text, 10.5, color, vector.Middle)
 }
 
 // across returns a function that maps values of the parameter to positions from left to right.

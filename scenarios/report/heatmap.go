@@ -5,9 +5,9 @@ import (
 	"math"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
+	"github.com/ddsctl/ddsctl/lib/draw/vector"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/scenarios/record"
-	"github.com/ddsctl/ddsctl/scenarios/report/scene"
 )
 
 // rowsPerDecade is the number of latency rows per power of ten.
@@ -15,7 +15,7 @@ const rowsPerDecade = 8
 
 // heatMap draws the number of requests by time (x axis) and latency (y axis). Darker cells have more requests. Each
 // Snapshot is a column. If there are more than maxColumns, several share one.
-func heatMap(run record.Record) *scene.Scene {
+func heatMap(run record.Record) *vector.Scene {
 	const maxColumns = 160
 	run = byDueTime(run)
 	type cell struct{ column, row int }
@@ -31,7 +31,7 @@ func heatMap(run record.Record) *scene.Scene {
 		}
 	}
 	if math.IsInf(least, 1) {
-		return timeChart("Latency heat map", run, nil, figure.Seconds, true, 1)
+		return timeChart("Latency heat map", run, nil, numfmt.Seconds, true, 1)
 	}
 	lowest := math.Pow(10, math.Floor(math.Log10(least)))
 	highest := math.Pow(10, math.Ceil(math.Log10(most)))
@@ -57,7 +57,7 @@ func heatMap(run record.Record) *scene.Scene {
 			}
 		}
 	}
-	f.backdrop(run, figure.Seconds)
+	f.backdrop(run, numfmt.Seconds)
 	for row := range rowsPerDecade*int(math.Round(math.Log10(highest/lowest))) + 1 {
 		for column := range columns {
 			n := counts[cell{column, row}]
@@ -68,8 +68,8 @@ func heatMap(run record.Record) *scene.Scene {
 			from, to := ends[column], ends[column+1]
 			// The logarithmic colour scale keeps the few slow requests visible, which matter most.
 			shade := 0.12 + 0.88*math.Log(float64(n)+1)/math.Log(float64(fullest)+1)
-			f.scene.Box(f.x(from), f.y(high), max(f.x(to)-f.x(from)-0.4, 0.6), f.y(low)-f.y(high), scene.Style{Fill: scene.Series1, Opacity: shade},
-				fmt.Sprintf("%d requests, %s to %s, at %s", n, figure.PreciseSeconds(low), figure.PreciseSeconds(high), clock(from)))
+			f.scene.Box(f.x(from), f.y(high), max(f.x(to)-f.x(from)-0.4, 0.6), f.y(low)-f.y(high), vector.Style{Fill: vector.Series1, Opacity: shade},
+				fmt.Sprintf("%d requests, %s to %s, at %s", n, numfmt.PreciseSeconds(low), numfmt.PreciseSeconds(high), clock(from)))
 		}
 	}
 	return f.scene

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/draw/layout"
+	"github.com/ddsctl/ddsctl/lib/draw/layout"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"

@@ -16,13 +16,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/judge/curve"
-	"github.com/ddsctl/ddsctl/internal/judge/load"
+	"github.com/ddsctl/ddsctl/lib/draw/vector"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/curve"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/record"
-	"github.com/ddsctl/ddsctl/scenarios/report/scene"
 )
 
 //go:embed page.html
@@ -31,7 +31,7 @@ var page string
 // Piece is one picture of a report. Name is safe as a file name.
 type Piece struct {
 	Name  string
-	Scene *scene.Scene
+	Scene *vector.Scene
 }
 
 // scales are the common maxima of the axes of runs that are shown side by side. If a value is zero, each run uses its
@@ -48,17 +48,17 @@ func pieces(run record.Record, s scales) []Piece {
 	}
 	all = append(all, []Piece{
 		{"throughput", timeChart("Throughput", run, throughput(run), perSecond, false, s.rate)},
-		{"latency", timeChart("Latency from the intended send time", run, percentiles(run), figure.Seconds, true, s.latency)},
+		{"latency", timeChart("Latency from the intended send time", run, percentiles(run), numfmt.Seconds, true, s.latency)},
 		{"heatmap", heatMap(run)},
 		{"errors", timeChart("Errors by kind", run, errorsByKind(run), perSecond, false, s.errors)},
-		{"links", timeChart("Links (both directions)", run, linkRates(run), figure.ByteRate, false, s.links)},
+		{"links", timeChart("Links (both directions)", run, linkRates(run), numfmt.ByteRate, false, s.links)},
 		{"topology", topology(run)},
-		{"cpu", timeChart("CPU use (cores)", run, nodeFigures(run, cpu), figure.PreciseCount, false, s.cpu)},
-		{"memory", timeChart("Memory", run, nodeFigures(run, memory), figure.Bytes, false, s.memory)},
+		{"cpu", timeChart("CPU use (cores)", run, nodeFigures(run, cpu), numfmt.PreciseCount, false, s.cpu)},
+		{"memory", timeChart("Memory", run, nodeFigures(run, memory), numfmt.Bytes, false, s.memory)},
 	}...)
 	for _, stat := range statNames(run) {
 		lines := nodeFigures(run, func(n telemetry.Node) (float64, bool) { v, ok := n.Stats[stat]; return v, ok })
-		all = append(all, Piece{"stat-" + strings.ReplaceAll(stat, "_", "-"), timeChart(strings.ReplaceAll(stat, "_", " "), run, lines, figure.PreciseCount, false, 0)})
+		all = append(all, Piece{"stat-" + strings.ReplaceAll(stat, "_", "-"), timeChart(strings.ReplaceAll(stat, "_", " "), run, lines, numfmt.PreciseCount, false, 0)})
 	}
 	return all
 }
@@ -108,7 +108,7 @@ func HTML(w io.Writer, runs ...record.Record) error {
 		return fmt.Errorf("read the report's template: %w", err)
 	}
 	view := pageView{Title: titleOf(runs), Generated: runs[0].End.UTC().Format(time.RFC1123),
-		Theme: template.CSS(scene.Theme())}
+		Theme: template.CSS(vector.Theme())}
 	for _, f := range curve.Merge(runs) {
 		picture, err := inline(figureChart(f))
 		if err != nil {
@@ -181,7 +181,7 @@ func viewOf(r record.Record, s scales) (runView, error) {
 		name += " (" + r.Variant + ")"
 	}
 	v := runView{Record: r, Name: name, Took: clock(r.Duration()), Began: r.Start.UTC().Format(time.RFC1123), Symbol: symbols[r.Verdict],
-		Figures: headline(r), Strain: load.Of(r.Snapshots).Warning(),
+		Figures: headline(r), Strain: hostload.Of(r.Snapshots).Warning(),
 		Traffic: trafficOf(r), Links: linksOf(r), Problems: problemsOf(r),
 		pictures: map[string]template.HTML{}}
 	for _, e := range r.Expectations {
@@ -202,7 +202,7 @@ func viewOf(r record.Record, s scales) (runView, error) {
 }
 
 // inline returns a picture as a part of the page.
-func inline(s *scene.Scene) (template.HTML, error) {
+func inline(s *vector.Scene) (template.HTML, error) {
 	var b strings.Builder
 	err := s.SVG(&b)
 	return template.HTML(keepLegible(b.String(), s.Width)), err // the scene escapes its texts

@@ -4,8 +4,8 @@ import (
 	"math"
 	"time"
 
+	"github.com/ddsctl/ddsctl/lib/draw/vector"
 	"github.com/ddsctl/ddsctl/scenarios/record"
-	"github.com/ddsctl/ddsctl/scenarios/report/scene"
 )
 
 // Sizes of a chart, in pixels.
@@ -20,7 +20,7 @@ const (
 
 // frame is the plot area of a chart with time on the x axis.
 type frame struct {
-	scene  *scene.Scene
+	scene  *vector.Scene
 	end    time.Duration
 	lowest float64 // exponents of a logarithmic axis
 	most   float64
@@ -31,7 +31,7 @@ type frame struct {
 func newFrame(title string, run record.Record, lowest, most float64, log bool, names ...string) *frame {
 	f := &frame{end: max(run.Duration(), time.Second), lowest: lowest, most: most, log: log}
 	f.open(title, names)
-	f.scene.Bold(scene.Point{X: 0, Y: 14}, title, 13, scene.Ink, scene.Start)
+	f.scene.Bold(vector.Point{X: 0, Y: 14}, title, 13, vector.Ink, vector.Start)
 	return f
 }
 
@@ -40,7 +40,7 @@ func (f *frame) open(title string, names []string) {
 	if rows := legendRows(title, names); rows > 0 {
 		f.lower = float64(rows-1) * legendRow
 	}
-	f.scene = scene.New(chartWidth, chartHeight+f.lower, title)
+	f.scene = vector.New(chartWidth, chartHeight+f.lower, title)
 }
 
 func (f *frame) top() float64    { return topMargin + f.lower }
@@ -63,8 +63,8 @@ func (f *frame) y(v float64) float64 {
 func (f *frame) values(write unit) {
 	line := func(v float64) {
 		y := f.y(v)
-		f.scene.Line([]scene.Point{{X: leftMargin, Y: y}, {X: chartWidth - rightMargin, Y: y}}, scene.Style{Stroke: scene.Grid, Width: 1})
-		f.scene.Text(scene.Point{X: leftMargin - 6, Y: y + 4}, write(v), 10.5, scene.Faint, scene.End)
+		f.scene.Line([]vector.Point{{X: leftMargin, Y: y}, {X: chartWidth - rightMargin, Y: y}}, vector.Style{Stroke: vector.Grid, Width: 1})
+		f.scene.Text(vector.Point{X: leftMargin - 6, Y: y + 4}, write(v), 10.5, vector.Faint, vector.End)
 	}
 	if f.log {
 		for v := f.lowest; v <= f.most*1.0001; v *= 10 {
@@ -83,20 +83,20 @@ func (f *frame) backdrop(run record.Record, write unit) {
 	f.values(write)
 	for _, seconds := range marks(f.end.Seconds(), 8) { // a sum of Durations would overflow if a record's clock is wrong by centuries
 		at := time.Duration(seconds * float64(time.Second))
-		f.scene.Text(scene.Point{X: f.x(at), Y: f.scene.Height - 8}, clock(at), 10.5, scene.Faint, scene.Middle)
+		f.scene.Text(vector.Point{X: f.x(at), Y: f.scene.Height - 8}, clock(at), 10.5, vector.Faint, vector.Middle)
 	}
 	for _, fault := range run.Faults {
 		from, to := f.x(fault.Start), f.x(fault.End)
-		f.scene.Box(from, ceiling, max(to-from, 1.5), floor-ceiling, scene.Style{Fill: scene.Fault, Opacity: 0.13}, fault.Label())
-		f.scene.Line([]scene.Point{{X: from, Y: ceiling}, {X: from, Y: floor}}, scene.Style{Stroke: scene.Fault, Width: 1, Opacity: 0.6})
+		f.scene.Box(from, ceiling, max(to-from, 1.5), floor-ceiling, vector.Style{Fill: vector.Fault, Opacity: 0.13}, fault.Label())
+		f.scene.Line([]vector.Point{{X: from, Y: ceiling}, {X: from, Y: floor}}, vector.Style{Stroke: vector.Fault, Width: 1, Opacity: 0.6})
 	}
 	for _, phase := range run.Phases {
 		x := f.x(phase.Start)
 		if phase.Start > 0 {
-			f.scene.Line([]scene.Point{{X: x, Y: ceiling}, {X: x, Y: floor}}, scene.Style{Stroke: scene.Faint, Width: 1, Dashed: true, Opacity: 0.6})
+			f.scene.Line([]vector.Point{{X: x, Y: ceiling}, {X: x, Y: floor}}, vector.Style{Stroke: vector.Faint, Width: 1, Dashed: true, Opacity: 0.6})
 		}
 		if width := f.x(phase.End) - x; width > float64(len(phase.Name))*5.2 {
-			f.scene.Text(scene.Point{X: x + 3, Y: ceiling - 3}, phase.Name, 9.5, scene.Faint, scene.Start)
+			f.scene.Text(vector.Point{X: x + 3, Y: ceiling - 3}, phase.Name, 9.5, vector.Faint, vector.Start)
 		}
 	}
 }
@@ -110,17 +110,17 @@ func legendWidth(name string) float64 { return float64(len([]rune(name)))*letter
 
 // legendPlaces returns the position of each name: in the first row, to the right of the title, and in further rows if
 // they do not fit.
-func legendPlaces(title string, names []string) []scene.Point {
+func legendPlaces(title string, names []string) []vector.Point {
 	total := 0.0
 	for _, name := range names {
 		total += legendWidth(name)
 	}
 	start := float64(len([]rune(title)))*7.4 + 16
-	at := scene.Point{X: max(chartWidth-rightMargin-total, start), Y: 14}
-	var places []scene.Point
+	at := vector.Point{X: max(chartWidth-rightMargin-total, start), Y: 14}
+	var places []vector.Point
 	for _, name := range names {
 		if at.X+legendWidth(name) > chartWidth && at.X > start {
-			at = scene.Point{X: start, Y: at.Y + legendRow}
+			at = vector.Point{X: start, Y: at.Y + legendRow}
 		}
 		places = append(places, at)
 		at.X += legendWidth(name)
@@ -137,16 +137,16 @@ func legendRows(title string, names []string) int {
 }
 
 // legend draws the names of all lines at the top right.
-func (f *frame) legend(names []string, colors []scene.Color) {
+func (f *frame) legend(names []string, colors []vector.Color) {
 	for i, at := range legendPlaces(f.scene.Title, names) {
-		f.scene.Box(at.X, at.Y-8, 12, 8, scene.Style{Fill: colors[i], Round: 2}, "")
-		f.scene.Text(scene.Point{X: at.X + 16, Y: at.Y}, names[i], 10.5, scene.Ink, scene.Start)
+		f.scene.Box(at.X, at.Y-8, 12, 8, vector.Style{Fill: colors[i], Round: 2}, "")
+		f.scene.Text(vector.Point{X: at.X + 16, Y: at.Y}, names[i], 10.5, vector.Ink, vector.Start)
 	}
 }
 
 // timeChart draws series over the run. most is the maximum of the y axis, so that two runs can be compared. If it is 0,
 // the run's own maximum is used.
-func timeChart(title string, run record.Record, lines []series, write unit, log bool, most float64) *scene.Scene {
+func timeChart(title string, run record.Record, lines []series, write unit, log bool, most float64) *vector.Scene {
 	for _, s := range lines {
 		most = max(most, s.largest())
 	}
@@ -160,16 +160,16 @@ func timeChart(title string, run record.Record, lines []series, write unit, log 
 		most = math.Ceil(most/distance) * distance
 	}
 	var names []string
-	var colors []scene.Color
+	var colors []vector.Color
 	for _, s := range lines {
 		names = append(names, s.name)
 	}
 	f := newFrame(title, run, lowest, most, log, names...)
 	f.backdrop(run, write)
 	for i, s := range lines {
-		points := make([]scene.Point, len(s.values))
+		points := make([]vector.Point, len(s.values))
 		for j, v := range s.values {
-			points[j] = scene.Point{X: f.x(s.at[j]), Y: f.y(v)}
+			points[j] = vector.Point{X: f.x(s.at[j]), Y: f.y(v)}
 			if math.IsNaN(v) {
 				points[j].Y = math.NaN()
 			}
@@ -177,13 +177,13 @@ func timeChart(title string, run record.Record, lines []series, write unit, log 
 		if s.color > 0 {
 			i = s.color - 1
 		}
-		style := scene.Style{Stroke: scene.Series(i), Width: 1.6}
+		style := vector.Style{Stroke: vector.Series(i), Width: 1.6}
 		style.Dashed = s.name == "asked" || i >= 6
 		f.scene.Line(points, style)
-		colors = append(colors, scene.Series(i))
+		colors = append(colors, vector.Series(i))
 	}
 	if len(lines) == 0 {
-		f.scene.Text(scene.Point{X: chartWidth / 2, Y: chartHeight / 2}, "nothing was measured", 12, scene.Faint, scene.Middle)
+		f.scene.Text(vector.Point{X: chartWidth / 2, Y: chartHeight / 2}, "nothing was measured", 12, vector.Faint, vector.Middle)
 	}
 	f.legend(names, colors)
 	return f.scene

@@ -7,14 +7,13 @@ import (
 	"math"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/layout"
-	"github.com/ddsctl/ddsctl/internal/draw/machine"
-	"github.com/ddsctl/ddsctl/internal/judge/diagram"
+	"github.com/ddsctl/ddsctl/lib/draw/layout"
+	"github.com/ddsctl/ddsctl/lib/draw/vector"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/diagram"
 	"github.com/ddsctl/ddsctl/scenarios/record"
-	"github.com/ddsctl/ddsctl/scenarios/report/scene"
 )
 
 // edge is the traffic between two nodes during the run.
@@ -30,25 +29,25 @@ type edge struct {
 func (e edge) label() string {
 	switch {
 	case e.bytes > 0:
-		return figure.ByteRate(e.bytes)
+		return numfmt.ByteRate(e.bytes)
 	case e.requests > 0:
-		return figure.Rate(e.requests)
+		return numfmt.Rate(e.requests)
 	}
 	return ""
 }
 
 // topology draws the nodes of a run, and the links with their average traffic.
-func topology(run record.Record) *scene.Scene {
+func topology(run record.Record) *vector.Scene {
 	nodes, edges := gather(run.Snapshots)
 	if len(nodes) == 0 {
-		return timeChart("Topology", run, nil, figure.PreciseCount, false, 1)
+		return timeChart("Topology", run, nil, numfmt.PreciseCount, false, 1)
 	}
 	return drawTopology("Topology (average over the run)", nodes, edges, nil)
 }
 
 // Topology draws the nodes and links of a Snapshot. colors contains colours for nodes by name and for links such as
 // web->db. Other nodes and links have the colour of their state.
-func Topology(title string, s telemetry.Snapshot, colors map[string]scene.Color) *scene.Scene {
+func Topology(title string, s telemetry.Snapshot, colors map[string]vector.Color) *vector.Scene {
 	nodes, edges := gather([]telemetry.Snapshot{s})
 	return drawTopology(title, nodes, edges, colors)
 }
@@ -73,8 +72,8 @@ const (
 const labelWidth, labelHeight = 40.0, 12.0
 
 // pixel returns the top left corner of a cell of the grid in the picture.
-func pixel(x, y int) scene.Point {
-	return scene.Point{X: 10 + float64(x)*gridSize, Y: 30 + float64(y)*gridSize}
+func pixel(x, y int) vector.Point {
+	return vector.Point{X: 10 + float64(x)*gridSize, Y: 30 + float64(y)*gridSize}
 }
 
 // arrange places the nodes in the direction of the work. Each node is a group of its own, so that no two links share a
@@ -102,7 +101,7 @@ func arrange(nodes map[string]telemetry.Node, edges []edge) layout.Plan {
 
 // sides returns the points at which a route leaves and enters the columns of boxes. The picture connects them with curves,
 // because the route's own right-angled lines merge with those of other links, which have other colours and widths.
-func sides(plan layout.Plan, route layout.Route) (points []scene.Point) {
+func sides(plan layout.Plan, route layout.Route) (points []vector.Point) {
 	beside := map[int]float64{} // the columns next to boxes, with the distance from their left edge to the box
 	for _, b := range plan.Boxes {
 		beside[b.X-1], beside[b.X+b.W] = gridSize, 0
@@ -110,46 +109,46 @@ func sides(plan layout.Plan, route layout.Route) (points []scene.Point) {
 	for _, step := range route.Steps {
 		if distance, ok := beside[step.X]; ok {
 			at := pixel(step.X, step.Y)
-			points = append(points, scene.Point{X: at.X + distance, Y: at.Y + gridSize/2})
+			points = append(points, vector.Point{X: at.X + distance, Y: at.Y + gridSize/2})
 		}
 	}
 	return points
 }
 
 // drawFrame draws the frame around the nodes of a machine.
-func drawFrame(s *scene.Scene, f layout.Frame) {
+func drawFrame(s *vector.Scene, f layout.Frame) {
 	const titleWidth = 66
 	p := pixel(f.X, f.Y)
-	style := scene.Style{Stroke: scene.Faint, Width: 1, Round: 8}
+	style := vector.Style{Stroke: vector.Faint, Width: 1, Round: 8}
 	s.Box(p.X, p.Y, float64(f.W)*gridSize, float64(f.H)*gridSize, style, "")
-	s.Box(p.X+gridSize, p.Y-2, titleWidth, 4, scene.Style{Fill: scene.Paper}, "")
-	s.Text(scene.Point{X: p.X + gridSize + titleWidth/2, Y: p.Y + 3}, machine.Title, 10, scene.Faint, scene.Middle)
+	s.Box(p.X+gridSize, p.Y-2, titleWidth, 4, vector.Style{Fill: vector.Paper}, "")
+	s.Text(vector.Point{X: p.X + gridSize + titleWidth/2, Y: p.Y + 3}, layout.MachineTitle, 10, vector.Faint, vector.Middle)
 }
 
 // drawHead draws an arrowhead at the end of a path. It is hollow if the work is pulled.
-func drawHead(s *scene.Scene, path []scene.Point, color scene.Color, pulled bool) {
+func drawHead(s *vector.Scene, path []vector.Point, color vector.Color, pulled bool) {
 	const length, halfWidth = 9, 4.5
 	tip := path[len(path)-1]
 	base := tip.X - math.Copysign(length, tip.X-path[len(path)-2].X)
-	style := scene.Style{Fill: color, Stroke: color, Width: 1}
+	style := vector.Style{Fill: color, Stroke: color, Width: 1}
 	if pulled {
-		style.Fill = scene.Paper
+		style.Fill = vector.Paper
 	}
-	s.Area([]scene.Point{tip, {X: base, Y: tip.Y - halfWidth}, {X: base, Y: tip.Y + halfWidth}}, style)
+	s.Area([]vector.Point{tip, {X: base, Y: tip.Y - halfWidth}, {X: base, Y: tip.Y + halfWidth}}, style)
 }
 
 // drawTopology draws the frames and the links, then their labels, then the nodes.
-func drawTopology(title string, nodes map[string]telemetry.Node, edges []edge, colors map[string]scene.Color) *scene.Scene {
+func drawTopology(title string, nodes map[string]telemetry.Node, edges []edge, colors map[string]vector.Color) *vector.Scene {
 	plan := arrange(nodes, edges)
 	corner := pixel(plan.W+1, plan.H+2)
-	s := scene.New(max(chartWidth, corner.X), corner.Y, "Topology")
-	s.Bold(scene.Point{X: 0, Y: 14}, title, 13, scene.Ink, scene.Start)
+	s := vector.New(max(chartWidth, corner.X), corner.Y, "Topology")
+	s.Bold(vector.Point{X: 0, Y: 14}, title, 13, vector.Ink, vector.Start)
 	for _, f := range plan.Frames {
 		drawFrame(s, f)
 	}
 	if slices.ContainsFunc(edges, func(e edge) bool { return e.pulled }) {
 		const legend = "hollow arrowhead: pulled by the receiver"
-		s.Text(scene.Point{X: 10, Y: corner.Y - 3}, legend, 10, scene.Faint, scene.Start)
+		s.Text(vector.Point{X: 10, Y: corner.Y - 3}, legend, 10, vector.Faint, vector.Start)
 	}
 	most := 1.0
 	for _, e := range edges {
@@ -157,24 +156,24 @@ func drawTopology(title string, nodes map[string]telemetry.Node, edges []edge, c
 	}
 	for i, e := range edges {
 		through := sides(plan, plan.Routes[i])
-		var path []scene.Point
+		var path []vector.Point
 		for k := 0; k+1 < len(through); k += 2 {
 			path = append(path, bend(through[k], through[k+1])...)
 		}
-		style := scene.Style{Stroke: scene.Series1, Width: 1 + 3*math.Sqrt(e.bytes/most)}
+		style := vector.Style{Stroke: vector.Series1, Width: 1 + 3*math.Sqrt(e.bytes/most)}
 		color, colored := colors[e.from+"->"+e.to]
 		switch {
 		case colored:
 			style.Stroke = color
 		case e.faulted:
-			style.Stroke = scene.Fault
+			style.Stroke = vector.Fault
 		case e.label() == "":
-			style.Stroke, style.Dashed = scene.Faint, true
+			style.Stroke, style.Dashed = vector.Faint, true
 		}
 		s.Line(path, style)
 		drawHead(s, path, style.Stroke, e.pulled)
 	}
-	var labels []scene.Point
+	var labels []vector.Point
 	for i, e := range edges {
 		if e.label() == "" {
 			continue
@@ -186,36 +185,36 @@ func drawTopology(title string, nodes map[string]telemetry.Node, edges []edge, c
 		words, at := e.label(), labelPlace(sides(plan, plan.Routes[i]), sharesTarget, labels)
 		labels = append(labels, at)
 		width := float64(len(words)) * 5.6
-		s.Box(at.X-width/2, at.Y-labelHeight/2, width, labelHeight, scene.Style{Fill: scene.Paper}, "")
-		s.Text(scene.Point{X: at.X, Y: at.Y + 3.5}, words, 10, scene.Faint, scene.Middle)
+		s.Box(at.X-width/2, at.Y-labelHeight/2, width, labelHeight, vector.Style{Fill: vector.Paper}, "")
+		s.Text(vector.Point{X: at.X, Y: at.Y + 3.5}, words, 10, vector.Faint, vector.Middle)
 	}
 	for _, box := range plan.Boxes {
 		name, n, p := box.ID, nodes[box.ID], pixel(box.X, box.Y)
-		stroke := scene.Ink
+		stroke := vector.Ink
 		if n.Phase != engine.PhaseRunning && n.Health != telemetry.HealthCompleted || n.Health == telemetry.HealthDown || n.Health == telemetry.HealthFailing {
-			stroke = scene.Bad
+			stroke = vector.Bad
 		}
 		width := 1.2
 		if color, colored := colors[name]; colored {
 			stroke, width = color, 2.5
 		}
-		s.Box(p.X, p.Y, boxWidth, boxHeight, scene.Style{Fill: scene.Paper, Stroke: stroke, Width: width, Round: 5}, string(n.Phase))
-		s.Bold(scene.Point{X: p.X + boxWidth/2, Y: p.Y + 17}, name, 11.5, scene.Ink, scene.Middle)
+		s.Box(p.X, p.Y, boxWidth, boxHeight, vector.Style{Fill: vector.Paper, Stroke: stroke, Width: width, Round: 5}, string(n.Phase))
+		s.Bold(vector.Point{X: p.X + boxWidth/2, Y: p.Y + 17}, name, 11.5, vector.Ink, vector.Middle)
 		words := cmp.Or(n.Role, n.Kind)
 		if n.Role != "" && n.Kind != "" && n.Role != n.Kind && n.Kind != name {
 			words = n.Role + " · " + n.Kind
 		}
-		s.Text(scene.Point{X: p.X + boxWidth/2, Y: p.Y + 32}, words, 10, scene.Faint, scene.Middle)
+		s.Text(vector.Point{X: p.X + boxWidth/2, Y: p.Y + 32}, words, 10, vector.Faint, vector.Middle)
 	}
 	return s
 }
 
 // labelPlace returns a point of a link's path for its label, away from the labels that are taken if possible. It prefers a
 // lane, which the link has for itself, then the end of a curve at which the link is apart from the others.
-func labelPlace(through []scene.Point, sharesTarget bool, taken []scene.Point) scene.Point {
-	var places []scene.Point
+func labelPlace(through []vector.Point, sharesTarget bool, taken []vector.Point) vector.Point {
+	var places []vector.Point
 	for k := 1; k+1 < len(through); k += 2 {
-		places = append(places, scene.Point{X: (through[k].X + through[k+1].X) / 2, Y: through[k].Y})
+		places = append(places, vector.Point{X: (through[k].X + through[k+1].X) / 2, Y: through[k].Y})
 	}
 	const margin = 6 // pieces of the curve that are too close to a box
 	last := bend(through[len(through)-2], through[len(through)-1])
@@ -224,8 +223,8 @@ func labelPlace(through []scene.Point, sharesTarget bool, taken []scene.Point) s
 		slices.Reverse(last)
 	}
 	places = append(places, last...)
-	free := slices.IndexFunc(places, func(p scene.Point) bool {
-		return !slices.ContainsFunc(taken, func(q scene.Point) bool {
+	free := slices.IndexFunc(places, func(p vector.Point) bool {
+		return !slices.ContainsFunc(taken, func(q vector.Point) bool {
 			return math.Abs(p.X-q.X) < labelWidth && math.Abs(p.Y-q.Y) < labelHeight
 		})
 	})
@@ -233,13 +232,13 @@ func labelPlace(through []scene.Point, sharesTarget bool, taken []scene.Point) s
 }
 
 // bend returns a line that is horizontal at both ends.
-func bend(a, b scene.Point) []scene.Point {
-	var points []scene.Point
+func bend(a, b vector.Point) []vector.Point {
+	var points []vector.Point
 	const pieces = 24
 	for i := range pieces + 1 {
 		t := float64(i) / pieces
 		bend := t * t * (3 - 2*t)
-		points = append(points, scene.Point{X: a.X + (b.X-a.X)*t, Y: a.Y + (b.Y-a.Y)*bend})
+		points = append(points, vector.Point{X: a.X + (b.X-a.X)*t, Y: a.Y + (b.Y-a.Y)*bend})
 	}
 	return points
 }

@@ -4,7 +4,7 @@ import (
 	"math"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -15,29 +15,29 @@ type unit func(float64) string
 func unitOf(d expect.Dimension) unit {
 	switch d {
 	case expect.Duration:
-		return figure.PreciseSeconds
+		return numfmt.PreciseSeconds
 	case expect.Ratio:
-		return func(v float64) string { return figure.PreciseCount(v*100) + " %" }
+		return func(v float64) string { return numfmt.PreciseCount(v*100) + " %" }
 	case expect.Rate:
 		return perSecond
 	case expect.ByteRate:
-		return figure.ByteRate
+		return numfmt.ByteRate
 	case expect.Bytes:
-		return figure.Bytes
+		return numfmt.Bytes
 	default:
-		return figure.PreciseCount
+		return numfmt.PreciseCount
 	}
 }
 
 // perSecond formats a rate with as many digits as the marks of an axis need.
-func perSecond(v float64) string { return figure.PreciseCount(v) + "/s" }
+func perSecond(v float64) string { return numfmt.PreciseCount(v) + "/s" }
 
 // clock formats a time since the start of a run.
 func clock(d time.Duration) string {
 	if d < time.Minute {
-		return figure.PreciseCount(max(d, 0).Round(10*time.Millisecond).Seconds()) + "s"
+		return numfmt.PreciseCount(max(d, 0).Round(10*time.Millisecond).Seconds()) + "s"
 	}
-	return figure.Duration(d)
+	return numfmt.Duration(d)
 }
 
 // step returns a round distance between the lines of an axis with the maximum most, for about n lines.

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/internal/base/text/spelling"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/strict"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/spelling"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -24,7 +24,7 @@ const (
 	maxSeeds = 1 << 62
 )
 
-// Decode reads a scenario file. name is the prefix of error messages. The error lists all problems: mark.Problems.
+// Decode reads a scenario file. name is the prefix of error messages. The error lists all problems: diag.Problems.
 func Decode(name string, data []byte) (*Scenario, error) {
 	s := &Scenario{}
 	places, err := strict.Decode(name, data, s, "a scenario")
@@ -71,7 +71,7 @@ func (s *Scenario) Length() time.Duration {
 // check collects the problems of a decoded Scenario.
 type check struct {
 	s        *Scenario
-	problems mark.Problems
+	problems diag.Problems
 	names    map[string]bool // names of steps
 	phases   map[string]bool
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
 )
 
 const good = `
@@ -84,7 +84,7 @@ func TestEveryMistakeIsNamedWithItsPlace(t *testing.T) {
 			require.Equal(t, 1, strings.Count(good, story.old), "the piece to replace is there once")
 			_, err := Decode("s.yaml", []byte(strings.Replace(good, story.old, story.new, 1)))
 			require.ErrorContains(t, err, story.want)
-			var problems mark.Problems
+			var problems diag.Problems
 			require.True(t, errors.As(err, &problems))
 			require.NotZero(t, problems[0].Line)
 		})

@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/namecheck"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
+	"github.com/ddsctl/ddsctl/labs/namecheck"
 )
 
 // Setting is what the steps and expectations of a scenario can refer to.
@@ -19,7 +19,7 @@ type Setting struct {
 }
 
 // Problem returns a problem at a key of the file, such as phases[0].steps[1].inject.
-func (s *Scenario) Problem(path, format string, args ...any) mark.Problem {
+func (s *Scenario) Problem(path, format string, args ...any) diag.Problem {
 	return s.places.Problem(path, format, args...)
 }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
-	"github.com/ddsctl/ddsctl/scenarios/simulate/queueing"
+	"github.com/ddsctl/ddsctl/scenarios/simulate/internal/queueing"
 )
 
 // standing is an active fault.

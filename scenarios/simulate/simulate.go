@@ -17,16 +17,16 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/observe"
-	"github.com/ddsctl/ddsctl/internal/judge/step"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/history"
+	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/script"
 	"github.com/ddsctl/ddsctl/scenarios/simulate/model"
+	"github.com/ddsctl/ddsctl/scenarios/step"
 )
 
 // Options configure a run.

@@ -7,11 +7,10 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/scenarios/simulate/queueing"
+	"github.com/ddsctl/ddsctl/scenarios/internal/generate"
+	"github.com/ddsctl/ddsctl/scenarios/simulate/internal/queueing"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
-	"github.com/ddsctl/ddsctl/scenarios/traffic/draw"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
-	"github.com/ddsctl/ddsctl/scenarios/traffic/schedule"
 )
 
 const never = time.Duration(math.MaxInt64)
@@ -25,11 +24,11 @@ type source struct {
 	addresses []int // index of the target address of each node
 	http      bool
 	path      string // of its HTTP requests
-	keys      *draw.Keys
+	keys      *generate.Keys
 	ledger    *traffic.Ledger
 	inFlight  int
 
-	schedule *schedule.Schedule // nil in a closed loop, and while no requests become due
+	schedule *generate.Schedule // nil in a closed loop, and while no requests become due
 	base     time.Duration      // start of the schedule
 	due      time.Duration      // time of the next request; never if there is none
 	paused   bool               // send no requests, even if they are due
@@ -54,7 +53,7 @@ func (w *world) source(index int, spec workload.Spec, seed uint64) (*source, que
 		return nil, queueing.Service{}, err
 	}
 	s := &source{spec: spec, index: index, client: len(w.nodes), asks: nodes, addresses: addresses, http: strings.HasPrefix(string(parsed.Protocol), "h"),
-		keys: draw.NewKeys(spec.Keys, spec.Seed, 0, new(draw.Walk)), ledger: traffic.NewLedger(spec, "client"), due: never}
+		keys: generate.NewKeys(spec.Keys, spec.Seed, 0, new(generate.Walk)), ledger: traffic.NewLedger(spec, "client"), due: never}
 	if address, err := url.Parse(spec.Target[0]); err == nil {
 		s.path = address.Path
 	}
@@ -63,7 +62,7 @@ func (w *world) source(index int, spec workload.Spec, seed uint64) (*source, que
 	}
 	connections := spec.ConnectionLimit() * spec.Streams
 	if spec.Loop == workload.LoopOpen {
-		s.schedule = schedule.New(spec.Arrival, spec.Seed)
+		s.schedule = generate.NewSchedule(spec.Arrival, spec.Seed)
 		s.advance()
 	} else {
 		s.due, s.resting = 0, connections*len(spec.Target)
@@ -161,7 +160,7 @@ func (s *source) kind(f queueing.Failure) string {
 func (s *source) change(now time.Duration, c workload.Change) {
 	if c.Keys != nil {
 		s.spec.Keys = c.Keys.WithDefaults()
-		s.keys = draw.NewKeys(s.spec.Keys, s.spec.Seed, 0, new(draw.Walk))
+		s.keys = generate.NewKeys(s.spec.Keys, s.spec.Seed, 0, new(generate.Walk))
 	}
 	arrival, silent := traffic.ArrivalAfter(s.spec.Arrival, c)
 	switch open := s.spec.Loop == workload.LoopOpen; {
@@ -169,7 +168,7 @@ func (s *source) change(now time.Duration, c workload.Change) {
 	case silent:
 		s.schedule, s.due, s.spec.Arrival.Rate = nil, never, 0
 	case arrival != nil:
-		s.spec.Arrival, s.schedule, s.base, s.since = *arrival, schedule.New(*arrival, s.spec.Seed), now, now
+		s.spec.Arrival, s.schedule, s.base, s.since = *arrival, generate.NewSchedule(*arrival, s.spec.Seed), now, now
 		s.advance()
 	}
 	if c.Pause == nil || *c.Pause == s.paused {

@@ -9,7 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/scenarios/simulate/queueing"
+	"github.com/ddsctl/ddsctl/scenarios/simulate/internal/queueing"
 )
 
 // maxListed is the maximum number of nodes for which Snapshots contain figures of each node and a record lists them all.

@@ -7,14 +7,13 @@ import (
 	"net/netip"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/wire"
+	"github.com/ddsctl/ddsctl/scenarios/simulate/internal/queueing"
 	"github.com/ddsctl/ddsctl/scenarios/simulate/model"
-	"github.com/ddsctl/ddsctl/scenarios/simulate/queueing"
-	"github.com/ddsctl/ddsctl/scenarios/simulate/ring"
 )
 
 // node is a simulated node with its name in the lab.
@@ -100,11 +99,11 @@ func (w *world) service(s model.Service) (queueing.Service, error) {
 			call.Choose = queueing.All
 		case model.Key:
 			call.Choose = queueing.ByKey
-			servers := make([]ring.Server, len(call.To))
+			servers := make([]model.RingServer, len(call.To))
 			for i, n := range call.To {
-				servers[i] = ring.Server{Name: w.nodes[n].name, Weight: 1}
+				servers[i] = model.RingServer{Name: w.nodes[n].name, Weight: 1}
 			}
-			r, err := ring.New(cmp.Or(c.Hash, "murmur"), servers)
+			r, err := model.NewRing(cmp.Or(c.Hash, "murmur"), servers)
 			if err != nil {
 				return service, err
 			}

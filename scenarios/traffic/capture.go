@@ -13,8 +13,8 @@ import (
 
 	"golang.org/x/net/html"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/braces"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/braces"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
 )
 

@@ -6,13 +6,13 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/ddsctl/ddsctl/scenarios/traffic/schedule"
+	"github.com/ddsctl/ddsctl/scenarios/internal/generate"
 )
 
 // dispatcher decides when the requests of an open loop become due.
 type dispatcher struct {
 	engine   *engine
-	schedule *schedule.Schedule // nil while no requests become due
+	schedule *generate.Schedule // nil while no requests become due
 	base     time.Duration      // start of the schedule; every pause moves it back
 	due      time.Duration      // time of the next request
 	gap      time.Duration      // time between the next request and the previous one
@@ -24,7 +24,7 @@ type dispatcher struct {
 
 func newDispatcher(e *engine) *dispatcher {
 	spec := e.workload()
-	return &dispatcher{engine: e, schedule: schedule.New(spec.Arrival, spec.Seed), oversee: 50 * time.Microsecond}
+	return &dispatcher{engine: e, schedule: generate.NewSchedule(spec.Arrival, spec.Seed), oversee: 50 * time.Microsecond}
 }
 
 // run dispatches requests as they become due, until the duration has passed, the schedule ends, or ctx ends.
@@ -89,7 +89,7 @@ func (d *dispatcher) obey(now time.Duration, more bool) bool {
 		d.schedule = nil
 		return false
 	case orders.arrival != nil:
-		d.schedule = schedule.New(*orders.arrival, d.engine.workload().Seed)
+		d.schedule = generate.NewSchedule(*orders.arrival, d.engine.workload().Seed)
 		d.base, d.due, d.since = now, now, now
 		return d.advance()
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/judge/reply"
+	"github.com/ddsctl/ddsctl/scenarios/judge/response"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
 )
 
@@ -78,17 +78,17 @@ func TestAPreparedUserGoesOnWithoutAnotherLogin(t *testing.T) {
 	overHTTP1And2(t, loginSteps, "", func(t *testing.T) (http.HandlerFunc, func(*traffic.Run, traffic.Report)) {
 		var site tracker
 		return site.serve, func(run *traffic.Run, _ traffic.Report) {
-			send := func(probe reply.Probe, logins, issues int) {
-				require.NoError(t, run.SendNext(reply.WithProbe(t.Context(), &probe), 1))
+			send := func(probe response.Probe, logins, issues int) {
+				require.NoError(t, run.SendNext(response.WithProbe(t.Context(), &probe), 1))
 				assert.Equal(t, []int{logins, issues}, []int{site.logins, len(site.issues)})
 			}
-			send(reply.Probe{Prepare: true, User: 7}, 3, 2)
-			send(reply.Probe{Prepare: true, User: 8}, 4, 2)
-			send(reply.Probe{User: 8}, 4, 3)
-			send(reply.Probe{}, 5, 4)
-			send(reply.Probe{User: 7}, 5, 5)
+			send(response.Probe{Prepare: true, User: 7}, 3, 2)
+			send(response.Probe{Prepare: true, User: 8}, 4, 2)
+			send(response.Probe{User: 8}, 4, 3)
+			send(response.Probe{}, 5, 4)
+			send(response.Probe{User: 7}, 5, 5)
 			require.Equal(t, "lang=de; session=user-s3", site.issues[4])
-			send(reply.Probe{User: 7}, 6, 6)
+			send(response.Probe{User: 7}, 6, 6)
 		}
 	})
 }
@@ -118,12 +118,12 @@ func TestAUserSendsOnlyTheLastRequestAgain(t *testing.T) {
 			}
 			return failsOnce, func(run *traffic.Run, _ traffic.Report) {
 				count.Store(0)
-				var first reply.Probe
-				require.Error(t, run.SendNext(reply.WithProbe(t.Context(), &first), 1))
+				var first response.Probe
+				require.Error(t, run.SendNext(response.WithProbe(t.Context(), &first), 1))
 				user := first.Reply.User
 				for successes := range 3 { // a new user would fail
-					next := reply.Probe{User: user}
-					require.NoError(t, run.SendNext(reply.WithProbe(t.Context(), &next), 1))
+					next := response.Probe{User: user}
+					require.NoError(t, run.SendNext(response.WithProbe(t.Context(), &next), 1))
 					require.EqualValues(t, requests+successes, count.Load())
 					user = next.Reply.User
 				}

@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/reply"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/scenarios/judge/response"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
 )
 
@@ -29,7 +29,7 @@ func (r *Run) SendNext(ctx context.Context, operation int) error {
 	if last := max(len(own.mix), 1); operation < 1 || operation > last {
 		return fmt.Errorf("%w: the number must be from 1 to %d", ErrNoOperation, last)
 	}
-	u := loneUser{spoken: r.engine.targets[0].spoken, probe: reply.ProbeOf(ctx), start: time.Now()}
+	u := loneUser{spoken: r.engine.targets[0].spoken, probe: response.ProbeOf(ctx), start: time.Now()}
 	if config := r.engine.targets[0].config; u.probe != nil && u.probe.Timeout > config.Timeout {
 		config.Timeout = u.probe.Timeout
 		var err error
@@ -57,9 +57,9 @@ func (r *Run) SendNext(ctx context.Context, operation int) error {
 // loneUser is the user of SendNext.
 type loneUser struct {
 	spoken protocol.Protocol
-	probe  *reply.Probe // may be nil
-	reply  reply.Reply  // the latest one, if there is a probe
-	start  time.Time    // of the action, after the steps that prepare
+	probe  *response.Probe // may be nil
+	reply  response.Reply  // the latest one, if there is a probe
+	start  time.Time       // of the action, after the steps that prepare
 }
 
 // progress is how far a user has come.
@@ -74,7 +74,7 @@ type progress struct {
 // act sends the operation of the mix with an index, or a whole pass. If the probe asks for that, it ends after the
 // steps that prepare, or lets a waiting user go on.
 func (u *loneUser) act(ctx context.Context, p *plan, operation int, waiting *waitingUsers) error {
-	var wanted reply.Probe
+	var wanted response.Probe
 	if u.probe != nil {
 		wanted = *u.probe
 	}
@@ -195,7 +195,7 @@ func (u *loneUser) exchange(ctx context.Context, at *progress, request *protocol
 ) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	u.reply = reply.Reply{}
+	u.reply = response.Reply{}
 	conn, err := u.spoken.Open(ctx)
 	if err != nil {
 		return err
@@ -206,7 +206,7 @@ func (u *loneUser) exchange(ctx context.Context, at *progress, request *protocol
 	var answer protocol.Answer
 	err = conn.Do(ctx, request, &answer)
 	if got := answer.Response; got != nil && u.probe != nil {
-		u.reply = reply.Of(answer.Status, got.Header, got.Body, append([][]byte{request.Key}, request.Named...)...)
+		u.reply = response.Of(answer.Status, got.Header, got.Body, append([][]byte{request.Key}, request.Named...)...)
 		if u.probe.TextSize > 0 {
 			u.reply.Text = at.hideNamed(string(got.Body), request)
 		}

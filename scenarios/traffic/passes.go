@@ -10,7 +10,6 @@ import (
 	"sync/atomic"
 
 	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/scenarios/traffic/internal/cookies"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
 )
 
@@ -80,7 +79,7 @@ type pass struct {
 	request protocol.Request
 	// addresses are the paths for the captured values that steps follow, by their names.
 	addresses map[string]string
-	jar       cookies.Jar
+	jar       protocol.CookieJar
 }
 
 // passes are those of a target that wait for their next request to become due. A due request continues the oldest one,
@@ -127,7 +126,7 @@ func (d *drawer) withCookies(ctx context.Context) context.Context {
 	if d.pass == nil {
 		return ctx
 	}
-	return cookies.With(ctx, &d.pass.jar)
+	return protocol.WithCookies(ctx, &d.pass.jar)
 }
 
 // stepped captures the values of a step that has succeeded, and lets its pass wait for the next step.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/scenarios/traffic/draw"
+	"github.com/ddsctl/ddsctl/scenarios/internal/generate"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
 )
 
@@ -15,9 +15,9 @@ type plan struct {
 	spec   workload.Spec // with its variables, not their values
 	mix    []workload.Operation
 	keys   workload.Keys
-	walk   *draw.Walk // changes, as do named and passes: all drawers share them
+	walk   *generate.Walk // changes, as do named and passes: all drawers share them
 	values workload.Values
-	block  *draw.Block
+	block  *generate.Block
 	ops    [][]any // by target and index into the mix
 	// numbers identify the operations of the mix in the results. They start at 1. It is nil if there was never more than
 	// one operation.
@@ -56,7 +56,7 @@ func (l *labels) numbers(mix []workload.Operation) []int {
 }
 
 func newPlan(spec workload.Spec, targets []*target, known *labels) (*plan, error) {
-	p := &plan{spec: spec, mix: spec.Mix, keys: spec.Keys, walk: new(draw.Walk), values: spec.Values, block: draw.NewBlock(spec.Values, spec.Seed), seed: spec.Seed}
+	p := &plan{spec: spec, mix: spec.Mix, keys: spec.Keys, walk: new(generate.Walk), values: spec.Values, block: generate.NewBlock(spec.Values, spec.Seed), seed: spec.Seed}
 	expanded, err := spec.Expand()
 	if err != nil {
 		return nil, err
@@ -86,9 +86,9 @@ func newPlan(spec workload.Spec, targets []*target, known *labels) (*plan, error
 // drawer draws the requests of one worker from a plan.
 type drawer struct {
 	plan   *plan
-	mix    *draw.Mix
-	keys   *draw.Keys
-	values *draw.Values
+	mix    *generate.Mix
+	keys   *generate.Keys
+	values *generate.Values
 	ops    []any
 	key    []byte
 	last   int // index of the last operation
@@ -100,9 +100,9 @@ type drawer struct {
 func newDrawer(p *plan, target, part int) *drawer {
 	d := &drawer{
 		plan:   p,
-		mix:    draw.NewMix(p.mix, p.seed, part),
-		keys:   draw.NewKeys(p.keys, p.seed, part, p.walk),
-		values: draw.NewValues(p.values, p.block, p.seed, part),
+		mix:    generate.NewMix(p.mix, p.seed, part),
+		keys:   generate.NewKeys(p.keys, p.seed, part, p.walk),
+		values: generate.NewValues(p.values, p.block, p.seed, part),
 		ops:    p.ops[target],
 	}
 	if p.passes != nil {

@@ -4,8 +4,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/due"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/due"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
 )
 

@@ -10,7 +10,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -89,9 +89,9 @@ func (w *writer) head(r Report) {
 		connections += fmt.Sprintf(" (max %d)", r.MaxConnections)
 	}
 	w.line("load", "%s, %s, seed %d", load, connections, r.Seed)
-	took := figure.PreciseSeconds(r.Elapsed.Seconds())
+	took := numfmt.PreciseSeconds(r.Elapsed.Seconds())
 	if r.Drained > time.Millisecond {
-		took += ", then " + figure.PreciseSeconds(r.Drained.Seconds()) + " for the last responses"
+		took += ", then " + numfmt.PreciseSeconds(r.Drained.Seconds()) + " for the last responses"
 	}
 	w.line("time", "%s", w.unit(took))
 }
@@ -111,17 +111,17 @@ func plural(n int, word string) string {
 }
 
 func (w *writer) requests(r Report) {
-	rates := figure.PreciseRate(r.Achieved) + " achieved"
+	rates := numfmt.PreciseRate(r.Achieved) + " achieved"
 	if r.Loop == "open" {
-		rates = figure.PreciseRate(r.Asked) + " asked, " + rates
+		rates = numfmt.PreciseRate(r.Asked) + " asked, " + rates
 	}
 	if r.TotalFailed > 0 {
-		rates += ", " + figure.PreciseRate(r.Succeeded) + " succeeded"
+		rates += ", " + numfmt.PreciseRate(r.Succeeded) + " succeeded"
 	}
 	w.line("rate", "%s", rates)
 	counts := fmt.Sprintf("%d sent, %d succeeded", r.Sent, r.TotalSucceeded)
 	if r.TotalFailed > 0 {
-		counts += ", " + w.style.Bad(fmt.Sprintf("%d failed (%s)", r.TotalFailed, figure.PrecisePercent(r.ErrorRate())))
+		counts += ", " + w.style.Bad(fmt.Sprintf("%d failed (%s)", r.TotalFailed, numfmt.PrecisePercent(r.ErrorRate())))
 	}
 	if r.Dropped > 0 {
 		counts += ", " + w.style.Bad(fmt.Sprintf("%d dropped", r.Dropped))
@@ -146,7 +146,7 @@ func (w *writer) requests(r Report) {
 		w.line("responses", "%s", text)
 	}
 	if rate, ok := r.HitRate(); ok {
-		w.line("reads", "%s found their key", figure.PrecisePercent(rate))
+		w.line("reads", "%s found their key", numfmt.PrecisePercent(rate))
 	}
 }
 
@@ -176,7 +176,7 @@ func (w *writer) latencies(r Report) {
 		}
 		var cells string
 		for _, v := range []float64{l.Mean, l.P50, l.P90, l.P95, l.P99, l.P999, l.Max} {
-			cells += pad(w.unit(figure.PreciseSeconds(v)), column)
+			cells += pad(w.unit(numfmt.PreciseSeconds(v)), column)
 		}
 		w.line(label, "%s", strings.TrimRight(cells, " "))
 	}
@@ -215,7 +215,7 @@ func (w *writer) histogram(all []telemetry.Bucket) {
 			continue
 		}
 		bar := w.bar(float64(b.Count)/float64(most), room)
-		fmt.Fprintf(&w.text, "%s%s %9d  %s\n", pad("<= "+w.unit(round(b.UpTo)), labelWidth), pad(bar, room), b.Count, figure.PrecisePercent(share(b.Count, total)))
+		fmt.Fprintf(&w.text, "%s%s %9d  %s\n", pad("<= "+w.unit(round(b.UpTo)), labelWidth), pad(bar, room), b.Count, numfmt.PrecisePercent(share(b.Count, total)))
 	}
 }
 
@@ -264,11 +264,11 @@ func foldWide(all []telemetry.Bucket) []telemetry.Bucket {
 func round(s float64) string {
 	switch {
 	case s < 0.9e-3:
-		return figure.PreciseCount(s*1e6) + " µs"
+		return numfmt.PreciseCount(s*1e6) + " µs"
 	case s < 0.9:
-		return figure.PreciseCount(s*1e3) + " ms"
+		return numfmt.PreciseCount(s*1e3) + " ms"
 	}
-	return figure.PreciseCount(s) + " s"
+	return numfmt.PreciseCount(s) + " s"
 }
 
 // barAbove returns the smallest of 1, 2 and 5 times a power of ten that is at least v.
@@ -316,13 +316,13 @@ func (w *writer) parts(parts []Part) {
 	for _, p := range parts {
 		failed := ""
 		if p.Failed > 0 {
-			failed = "  " + w.style.Bad(fmt.Sprintf("%d failed (%s)", p.Failed, figure.PrecisePercent(share(p.Failed, p.Count))))
+			failed = "  " + w.style.Bad(fmt.Sprintf("%d failed (%s)", p.Failed, numfmt.PrecisePercent(share(p.Failed, p.Count))))
 		}
 		latency := ""
 		if p.Latency.Count > 0 {
-			latency = w.unit("  p50 " + pad(figure.PreciseSeconds(p.Latency.P50), 8) + " p99 " + figure.PreciseSeconds(p.Latency.P99))
+			latency = w.unit("  p50 " + pad(numfmt.PreciseSeconds(p.Latency.P50), 8) + " p99 " + numfmt.PreciseSeconds(p.Latency.P99))
 		}
-		fmt.Fprintf(&w.text, "%s %8d  %7s%s%s\n", pad(p.Name, width+1), p.Count, figure.PrecisePercent(p.Share), latency, failed)
+		fmt.Fprintf(&w.text, "%s %8d  %7s%s%s\n", pad(p.Name, width+1), p.Count, numfmt.PrecisePercent(p.Share), latency, failed)
 	}
 }
 
@@ -335,7 +335,7 @@ func (w *writer) errors(r Report) {
 		const before = 35 // columns in front of the example
 		example := wrap(e.Example, max(w.style.Width-before, 20))
 		fmt.Fprintf(&w.text, "%s %9d  %7s  %s\n", pad(w.style.Bad(e.Kind), 14+len(w.style.Bad(e.Kind))-len(e.Kind)), e.Count,
-			figure.PrecisePercent(share(e.Count, r.TotalSucceeded+r.TotalFailed)), strings.Join(example, "\n"+strings.Repeat(" ", before)))
+			numfmt.PrecisePercent(share(e.Count, r.TotalSucceeded+r.TotalFailed)), strings.Join(example, "\n"+strings.Repeat(" ", before)))
 	}
 }
 

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
 )
 

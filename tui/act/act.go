@@ -9,12 +9,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/chatter"
-	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
-	"github.com/ddsctl/ddsctl/internal/base/requests/reconnect"
-	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
@@ -240,7 +238,7 @@ func usage(link telemetry.Link) []float64 {
 	work := 0.0
 	if link.Requests != nil {
 		for _, o := range link.Requests.Operations {
-			if !chatter.Is(o.Name) {
+			if !reqkind.IsBackground(o.Name) {
 				work += o.Rate
 			}
 		}
@@ -288,7 +286,7 @@ func (l Lab) LinkFaults(link telemetry.Link) []Act {
 // ExchangeFaults returns the faults that break the next request like this one.
 func (l Lab) ExchangeFaults(e telemetry.Exchange) []Act {
 	kind, err := fault.Lookup(string(wire.Request))
-	if err != nil || opaque.Is(e.Protocol) || e.Operation == "connect" || reconnect.Needed(e.Operation) {
+	if err != nil || reqkind.IsOpaque(e.Protocol) || e.Operation == "connect" || reqkind.NeedsReconnect(e.Operation) {
 		return nil
 	}
 	link := telemetry.Link{From: e.From, To: e.To, Requests: &telemetry.Requests{Protocol: e.Protocol}}

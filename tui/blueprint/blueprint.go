@@ -15,11 +15,10 @@ import (
 
 	"github.com/clipperhouse/displaywidth"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/draw/layout"
-	"github.com/ddsctl/ddsctl/internal/draw/machine"
-	"github.com/ddsctl/ddsctl/internal/draw/picture"
 	"github.com/ddsctl/ddsctl/labs/export"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/layout"
+	"github.com/ddsctl/ddsctl/lib/draw/picture"
 )
 
 // Sizes in pixels of a cell in the layout's grid, and of its contents.
@@ -132,7 +131,7 @@ func (d *drawing) frame(f layout.Frame) {
 	x, y := at(float64(f.X), float64(f.Y))
 	fmt.Fprintf(&d.out, `<rect class="machine" x="%d" y="%d" width="%d" height="%d" rx="%d"/>`+"\n",
 		x, y, f.W*cellW, f.H*cellH, radius)
-	d.note(x+cellW, y+smallSize, machine.Title)
+	d.note(x+cellW, y+smallSize, layout.MachineTitle)
 }
 
 func (d *drawing) box(b layout.Box, n export.Node) {

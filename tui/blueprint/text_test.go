@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/property"
 	"github.com/ddsctl/ddsctl/labs/export"
+	"github.com/ddsctl/ddsctl/lib/property"
 	"github.com/ddsctl/ddsctl/tui/blueprint"
 )
 

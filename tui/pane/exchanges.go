@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/draw/sequence"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/sequence"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/history"
 	"github.com/ddsctl/ddsctl/tui/topology"
@@ -49,7 +49,7 @@ func Requests(r cell.Region, rows []RequestRow, scroll *Scroll) {
 		text("FROM", from, 4, cell.Title, func(e RequestRow) string { return cell.Middle(e.From, from) }),
 		text("TO", to, 3, cell.Title, func(e RequestRow) string { return cell.Middle(e.To, to) }),
 		text("STATUS", min(status, 16), 1, cell.Good, func(e RequestRow) string { return e.Status }),
-		text("DURATION", 8, 2, cell.Plain, func(e RequestRow) string { return figure.Seconds(e.Duration.Seconds()) }),
+		text("DURATION", 8, 2, cell.Plain, func(e RequestRow) string { return numfmt.Seconds(e.Duration.Seconds()) }),
 		text("TRACE", 8, 6, cell.Dim, func(e RequestRow) string { return cell.Head(e.Trace, 8) }),
 	}
 	if !slices.ContainsFunc(rows, func(e RequestRow) bool { return e.Trace != "" }) {

@@ -3,8 +3,8 @@ package pane
 import (
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/tui/markdown"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/markdown"
 )
 
 // Guide is a Markdown text, formatted for a width.

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/judge/diagram"
-	"github.com/ddsctl/ddsctl/internal/judge/mark"
-	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/labs/series"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/diagram"
+	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
 
@@ -233,7 +233,7 @@ func troubles(d Data) [][]piece {
 			bad = append(bad, []piece{loud(cell.Bad, string(state.Symbol)+" "+n.Name+" "), say(cell.Bad, state.Word)})
 		case strain.Cause:
 			bad = append(bad, []piece{loud(cell.Bad, "▲ "+n.Name+" "), say(cell.Bad, strain.Text)})
-		case strain.Word == string(mark.Overload) && len(d.Snapshot.Faults) == 0: // nothing else explains the errors
+		case strain.Word == string(symptom.Overload) && len(d.Snapshot.Faults) == 0: // nothing else explains the errors
 			strained = slices.Insert(strained, 0, []piece{say(cell.Warn, strain.Reason)})
 		case strain.Text != "":
 			strained = append(strained, []piece{loud(cell.Warn, n.Name+" "), say(cell.Warn, strain.Text)})

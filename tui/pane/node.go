@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/judge/diagram"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/chart"
+	"github.com/ddsctl/ddsctl/scenarios/diagram"
+	"github.com/ddsctl/ddsctl/tui/internal/timeplot"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
 
@@ -113,10 +113,10 @@ func (d Data) results(t telemetry.Traffic) (out []piece) {
 
 	t = t.Steadied()
 	if share := t.ErrorRate(); share > 0 {
-		out = append(out, loud(cell.Bad, " "+figure.Percent(share)+" errors"))
+		out = append(out, loud(cell.Bad, " "+numfmt.Percent(share)+" errors"))
 	}
 	if t.Latency.P99 > 0 {
-		out = append(out, say(cell.Third, " p99 "+figure.Seconds(t.Latency.P99)))
+		out = append(out, say(cell.Third, " p99 "+numfmt.Seconds(t.Latency.P99)))
 	}
 	return out
 }
@@ -131,9 +131,9 @@ func FaultWords(f telemetry.Fault, now time.Time) []piece {
 		out = append(out, say(cell.Warn, " "+f.Detail))
 	}
 	if f.Expires != nil && !f.Backstop {
-		out = append(out, say(cell.Dim, " "+figure.Duration(max(f.Expires.Sub(now), 0))+" left"))
+		out = append(out, say(cell.Dim, " "+numfmt.Duration(max(f.Expires.Sub(now), 0))+" left"))
 	} else {
-		out = append(out, say(cell.Dim, " "+figure.Duration(max(now.Sub(f.Start), 0))+" ago"))
+		out = append(out, say(cell.Dim, " "+numfmt.Duration(max(now.Sub(f.Start), 0))+" ago"))
 	}
 	switch {
 	case f.Verified != "no":
@@ -159,13 +159,13 @@ func use(r cell.Region, d Data, n telemetry.Node) int {
 		r.Text(6, y, value, cell.In(ink), 16)
 		x := 6 + 11
 		if share >= 0 && r.W-x >= 30 {
-			chart.Bar(r, x+7, y, 10, share, cell.In(ink), d.ASCII)
+			timeplot.Bar(r, x+7, y, 10, share, cell.In(ink), d.ASCII)
 			x += 18
 		} else {
 			x += 7
 		}
 		if room := r.W - x - 1; room >= 4 {
-			chart.Spark(r, x, y, room, chart.Stretch(series, room), cell.In(ink))
+			timeplot.Spark(r, x, y, room, timeplot.Stretch(series, room), cell.In(ink))
 		}
 		y++
 	}
@@ -174,27 +174,27 @@ func use(r cell.Region, d Data, n telemetry.Node) int {
 	}
 	if n.CPU != nil {
 		share := *n.CPU
-		text := figure.Percent(*n.CPU)
+		text := numfmt.Percent(*n.CPU)
 		if n.CPULimit != nil && *n.CPULimit > 0 {
 			share = *n.CPU / *n.CPULimit
-			text += " of " + figure.Percent(*n.CPULimit)
+			text += " of " + numfmt.Percent(*n.CPULimit)
 		}
 		row("cpu", text, share, h.CPU.Last(r.W), cell.First)
 	}
 	if n.Memory != nil {
 		share := -1.0
-		text := figure.Bytes(float64(*n.Memory))
+		text := numfmt.Bytes(float64(*n.Memory))
 		if n.MemoryLimit != nil && *n.MemoryLimit > 0 {
 			share = float64(*n.Memory) / float64(*n.MemoryLimit)
-			text += " of " + figure.Bytes(float64(*n.MemoryLimit))
+			text += " of " + numfmt.Bytes(float64(*n.MemoryLimit))
 		}
 		row("mem", text, share, h.Memory.Last(r.W), cell.Third)
 	}
 	if n.Received != nil {
-		row("in", figure.ByteRate(*n.Received), -1, h.Received.Last(r.W), cell.Info)
+		row("in", numfmt.ByteRate(*n.Received), -1, h.Received.Last(r.W), cell.Info)
 	}
 	if n.Sent != nil {
-		row("out", figure.ByteRate(*n.Sent), -1, h.Sent.Last(r.W), cell.Info)
+		row("out", numfmt.ByteRate(*n.Sent), -1, h.Sent.Last(r.W), cell.Info)
 	}
 	return y
 }
@@ -247,7 +247,7 @@ func links(r cell.Region, d Data, name string) {
 			pieces = append(pieces, requestWords(l.Requests)...)
 		}
 		if rate := l.Forward.BytesPerSecond + l.Backward.BytesPerSecond; rate > 0 {
-			pieces = append(pieces, say(cell.Info, "  "+figure.ByteRate(rate)))
+			pieces = append(pieces, say(cell.Info, "  "+numfmt.ByteRate(rate)))
 		}
 		words(r, 1, y, pieces...)
 		y++

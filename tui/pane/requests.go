@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -22,28 +22,28 @@ var requestFigures = []requestFigure{
 	{"PROTOCOL", "", 10, 6, func(r *telemetry.Requests) piece { return say(cell.Role, r.Protocol) }},
 	{"RATE", "", 7, 3, func(r *telemetry.Requests) piece {
 		if r.Sampled > 0 {
-			return say(cell.Plain, "~"+figure.Rate(r.Rate))
+			return say(cell.Plain, "~"+numfmt.Rate(r.Rate))
 		}
-		return say(cell.Plain, figure.Rate(r.Rate))
+		return say(cell.Plain, numfmt.Rate(r.Rate))
 	}},
 	{"ERRORS", "errors ", 6, 2, func(r *telemetry.Requests) piece {
 		if r.ErrorRate == nil {
 			return nothing
 		}
-		return alarming(*r.ErrorRate, figure.Percent)
+		return alarming(*r.ErrorRate, numfmt.Percent)
 	}},
 	{"P50", "p50 ", 5, 9, func(r *telemetry.Requests) piece { return latency(r.Latency.P50) }},
 	{"P99", "p99 ", 5, 4, func(r *telemetry.Requests) piece { return latency(r.Latency.P99) }},
-	{"NO REPLY", "no reply ", 8, 7, func(r *telemetry.Requests) piece { return alarming(r.Unanswered, figure.Rate) }},
+	{"NO REPLY", "no reply ", 8, 7, func(r *telemetry.Requests) piece { return alarming(r.Unanswered, numfmt.Rate) }},
 	{"WAIT", "waiting ", 4, 12, func(r *telemetry.Requests) piece {
 		if r.Waiting == 0 {
 			return say(cell.Faint, "0")
 		}
-		return say(cell.Plain, figure.Count(float64(r.Waiting)))
+		return say(cell.Plain, numfmt.Count(float64(r.Waiting)))
 	}},
-	{"CONNS", "connections ", 5, 10, func(r *telemetry.Requests) piece { return say(cell.Plain, figure.Count(float64(r.Connections))) }},
-	{"RESETS", "resets ", 6, 11, func(r *telemetry.Requests) piece { return alarming(r.Resets, figure.Rate) }},
-	{"LAST", "last ", 4, 8, func(r *telemetry.Requests) piece { return say(cell.Dim, figure.Duration(r.Period)) }},
+	{"CONNS", "connections ", 5, 10, func(r *telemetry.Requests) piece { return say(cell.Plain, numfmt.Count(float64(r.Connections))) }},
+	{"RESETS", "resets ", 6, 11, func(r *telemetry.Requests) piece { return alarming(r.Resets, numfmt.Rate) }},
+	{"LAST", "last ", 4, 8, func(r *telemetry.Requests) piece { return say(cell.Dim, numfmt.Duration(r.Period)) }},
 }
 
 func alarming(v float64, format func(float64) string) piece {
@@ -57,7 +57,7 @@ func latency(seconds float64) piece {
 	if seconds <= 0 {
 		return nothing
 	}
-	return say(cell.Plain, figure.Seconds(seconds))
+	return say(cell.Plain, numfmt.Seconds(seconds))
 }
 
 // requestColumns returns the columns for the requests on links.
@@ -82,7 +82,7 @@ func requestWords(r *telemetry.Requests) (out []piece) {
 		}
 	}
 	if r.Sampled > 0 {
-		out = append(out, say(cell.Dim, "  estimated from "+figure.Percent(r.Sampled)+" of the connections"))
+		out = append(out, say(cell.Dim, "  estimated from "+numfmt.Percent(r.Sampled)+" of the connections"))
 	}
 	return out
 }
@@ -91,19 +91,19 @@ func requestWords(r *telemetry.Requests) (out []piece) {
 func operationWords(r *telemetry.Requests) (out []piece) {
 	for _, t := range r.Topics {
 		if t.Published != nil {
-			out = append(out, say(cell.Role, "  to "+t.Name+" "), say(cell.Plain, figure.Rate(*t.Published)))
+			out = append(out, say(cell.Role, "  to "+t.Name+" "), say(cell.Plain, numfmt.Rate(*t.Published)))
 		}
 		if t.Received != nil {
-			out = append(out, say(cell.Role, "  from "+t.Name+" "), say(cell.Plain, figure.Rate(*t.Received)))
+			out = append(out, say(cell.Role, "  from "+t.Name+" "), say(cell.Plain, numfmt.Rate(*t.Received)))
 		}
 		if t.Lag != nil {
-			out = append(out, say(cell.Dim, " lag "+figure.Count(math.Max(float64(*t.Lag), 0))))
+			out = append(out, say(cell.Dim, " lag "+numfmt.Count(math.Max(float64(*t.Lag), 0))))
 		}
 	}
 	for _, o := range r.Operations {
-		out = append(out, say(cell.Title, "  "+o.Name+" "), say(cell.Dim, figure.Rate(o.Rate)))
+		out = append(out, say(cell.Title, "  "+o.Name+" "), say(cell.Dim, numfmt.Rate(o.Rate)))
 		if o.ErrorRate > 0 {
-			out = append(out, say(cell.Bad, " ✗ "+figure.Percent(o.ErrorRate)))
+			out = append(out, say(cell.Bad, " ✗ "+numfmt.Percent(o.ErrorRate)))
 		}
 	}
 	return out

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/draw/sequence"
-	"github.com/ddsctl/ddsctl/tui/markdown"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/markdown"
+	"github.com/ddsctl/ddsctl/lib/draw/sequence"
 )
 
 // Step is the text of a step of a lesson, followed by the output of its commands. The zero Step is empty.

@@ -1,7 +1,7 @@
 package pane
 
 import (
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 )
 
 // column is a column of a table. If there is too little room, the columns with the highest rank are left out first.

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/judge/diagram"
-	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/labs/series"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/chart"
+	"github.com/ddsctl/ddsctl/scenarios/diagram"
+	"github.com/ddsctl/ddsctl/tui/internal/timeplot"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
 
@@ -85,18 +85,18 @@ func Nodes(r cell.Region, d Data, nodes []telemetry.Node, selected string, scrol
 		textColumn("KIND", min(kinds, 20), 8, false, func(i int) (string, cell.Style) {
 			return nodes[i].Kind, cell.In(cell.Dim)
 		}),
-		textColumn("CPU", 7, 2, true, func(i int) (string, cell.Style) { return optional(nodes[i].CPU, figure.Percent) }),
+		textColumn("CPU", 7, 2, true, func(i int) (string, cell.Style) { return optional(nodes[i].CPU, numfmt.Percent) }),
 		textColumn("MEMORY", 7, 4, true, func(i int) (string, cell.Style) {
 			if nodes[i].Memory == nil {
 				return "-", cell.In(cell.Faint)
 			}
-			return figure.Bytes(float64(*nodes[i].Memory)), cell.In(cell.Plain)
+			return numfmt.Bytes(float64(*nodes[i].Memory)), cell.In(cell.Plain)
 		}),
-		textColumn("IN", 8, 6, true, func(i int) (string, cell.Style) { return optional(nodes[i].Received, figure.ByteRate) }),
-		textColumn("OUT", 8, 7, true, func(i int) (string, cell.Style) { return optional(nodes[i].Sent, figure.ByteRate) }),
+		textColumn("IN", 8, 6, true, func(i int) (string, cell.Style) { return optional(nodes[i].Received, numfmt.ByteRate) }),
+		textColumn("OUT", 8, 7, true, func(i int) (string, cell.Style) { return optional(nodes[i].Sent, numfmt.ByteRate) }),
 		{title: "CPU TREND", width: 12, rank: 9, draw: func(r cell.Region, x, y, w, row int, base cell.Style) {
 			if h := d.History.Nodes[nodes[row].Name]; h != nil {
-				chart.Spark(r, x, y, w, filled(&h.CPU, w), cell.In(cell.First).On(base.BG))
+				timeplot.Spark(r, x, y, w, filled(&h.CPU, w), cell.In(cell.First).On(base.BG))
 			}
 		}},
 		{title: "OWN METRICS", width: 13, rank: 3, grow: true, draw: metrics},
@@ -165,7 +165,7 @@ func Links(r cell.Region, d Data, links []telemetry.Link, selected int, scroll *
 	trend := func(r cell.Region, x, y, w, row int, base cell.Style) {
 		w = min(w, 40)
 		past := d.History.Links[[2]string{links[row].From, links[row].To}]
-		chart.Spark(r, x, y, w, filled(past, w), cell.In(cell.Info).On(base.BG))
+		timeplot.Spark(r, x, y, w, filled(past, w), cell.In(cell.Info).On(base.BG))
 	}
 	forward := func(l telemetry.Link) telemetry.LinkFlow { return l.Forward }
 	backward := func(l telemetry.Link) telemetry.LinkFlow { return l.Backward }
@@ -183,9 +183,9 @@ func Links(r cell.Region, d Data, links []telemetry.Link, selected int, scroll *
 		columns, behind = append(columns, requestColumns(links)...), 20
 	}
 	columns = append(columns, []column{
-		textColumn("→", 8, behind+2, true, flow(forward, func(f telemetry.LinkFlow) string { return figure.ByteRate(f.BytesPerSecond) })),
-		textColumn("←", 8, behind+3, true, flow(backward, func(f telemetry.LinkFlow) string { return figure.ByteRate(f.BytesPerSecond) })),
-		textColumn("PACKETS", 8, behind+5, true, flow(forward, func(f telemetry.LinkFlow) string { return figure.Rate(f.PacketsPerSecond) })),
+		textColumn("→", 8, behind+2, true, flow(forward, func(f telemetry.LinkFlow) string { return numfmt.ByteRate(f.BytesPerSecond) })),
+		textColumn("←", 8, behind+3, true, flow(backward, func(f telemetry.LinkFlow) string { return numfmt.ByteRate(f.BytesPerSecond) })),
+		textColumn("PACKETS", 8, behind+5, true, flow(forward, func(f telemetry.LinkFlow) string { return numfmt.Rate(f.PacketsPerSecond) })),
 		textColumn("DROPPED", 8, behind+6, true, func(i int) (string, cell.Style) {
 			if unmeasured {
 				return "-", cell.In(cell.Faint)
@@ -194,7 +194,7 @@ func Links(r cell.Region, d Data, links []telemetry.Link, selected int, scroll *
 			if n == 0 {
 				return "0", cell.In(cell.Faint)
 			}
-			return figure.Count(float64(n)), cell.In(cell.Bad)
+			return numfmt.Count(float64(n)), cell.In(cell.Bad)
 		}),
 		textColumn("STATE", 10, 4, false, func(i int) (string, cell.Style) { return linkState(links[i], d) }),
 		{title: "BYTES TREND", width: 11, rank: behind + 7, grow: true, draw: trend},

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/judge/diagram"
-	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/labs/series"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/chart"
+	"github.com/ddsctl/ddsctl/scenarios/diagram"
 	"github.com/ddsctl/ddsctl/tui/history"
+	"github.com/ddsctl/ddsctl/tui/internal/timeplot"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
 
@@ -36,17 +36,17 @@ func (d Data) workload(name string) (telemetry.Traffic, *history.Workload, bool)
 }
 
 // bands returns the faults during the last n Snapshots, stretched like the values of a chart.
-func (d Data) bands(n int) []chart.Band {
-	var out []chart.Band
+func (d Data) bands(n int) []timeplot.Band {
+	var out []timeplot.Band
 	have := max(min(n, len(d.History.Times)), 1)
 	for _, b := range d.History.Bands(n) {
-		out = append(out, chart.Band{From: b.From * n / have, To: b.To * n / have, Text: string(topology.FaultSymbol(b.Fault.Kind)) + " " + b.Fault.Kind + " " + b.Fault.Target})
+		out = append(out, timeplot.Band{From: b.From * n / have, To: b.To * n / have, Text: string(topology.FaultSymbol(b.Fault.Kind)) + " " + b.Fault.Kind + " " + b.Fault.Target})
 	}
 	return out
 }
 
 // filled returns n values for a chart: the last ones of a series, stretched if it is shorter.
-func filled(s *history.Series, n int) []float64 { return chart.Stretch(s.Last(n), n) }
+func filled(s *history.Series, n int) []float64 { return timeplot.Stretch(s.Last(n), n) }
 
 // Traffic draws the results of a workload, with charts if there is room.
 func Traffic(r cell.Region, d Data, name string) {
@@ -79,8 +79,8 @@ func Traffic(r cell.Region, d Data, name string) {
 		y += latencies(r.Sub(1, y, r.W-2, r.H-y), t)
 		latencyPlot(r.Sub(0, y, r.W-1, r.H-y-1), d, w)
 	}
-	span := d.History.Span(chart.Plot{Braille: d.Braille, Format: figure.Count}.Columns(r.W - 1))
-	r.Text(7, r.H-1, figure.Duration(span)+" ago", cell.In(cell.Faint), r.W-12)
+	span := d.History.Span(timeplot.Plot{Braille: d.Braille, Format: numfmt.Count}.Columns(r.W - 1))
+	r.Text(7, r.H-1, numfmt.Duration(span)+" ago", cell.In(cell.Faint), r.W-12)
 	r.Right(r.W-1, r.H-1, "now", cell.In(cell.Faint), 3)
 }
 
@@ -101,7 +101,7 @@ func (d Data) withoutTraffic() (state, more string) {
 
 func sparkRow(r cell.Region, label string, s *history.Series, ink cell.Ink) {
 	x := r.Text(0, 0, label, cell.In(cell.Dim), r.W)
-	chart.Spark(r, x, 0, r.W-x, filled(s, r.W-x), cell.In(ink))
+	timeplot.Spark(r, x, 0, r.W-x, filled(s, r.W-x), cell.In(ink))
 }
 
 // errorInk returns the colour for a fraction of failed requests.
@@ -120,22 +120,22 @@ const inkP50, inkP99, inkP999 = cell.First, cell.Third, cell.Dim
 
 func rates(r cell.Region, t telemetry.Traffic) int {
 	share := t.ErrorRate()
-	pieces := []piece{loud(cell.First, figure.Rate(t.Achieved))}
+	pieces := []piece{loud(cell.First, numfmt.Rate(t.Achieved))}
 	if t.Loop == "closed" {
 		pieces = append(pieces, say(cell.Dim, " closed loop"))
 	} else if t.Asked > 0 {
-		pieces = append(pieces, say(cell.Dim, " of "+figure.Rate(t.Asked)))
+		pieces = append(pieces, say(cell.Dim, " of "+numfmt.Rate(t.Asked)))
 	}
 	if t.Achieved == 0 && diagram.Stalled(t) {
 		pieces = append(pieces, loud(cell.Bad, "  no answer"))
 	} else {
-		pieces = append(pieces, say(cell.Dim, "  errors "), loud(errorInk(share), figure.Percent(share)))
+		pieces = append(pieces, say(cell.Dim, "  errors "), loud(errorInk(share), numfmt.Percent(share)))
 	}
 	if t.Steady != nil {
-		pieces = append(pieces, say(cell.Dim, "  last "+figure.Duration(max(t.Steady.Period, time.Second))))
+		pieces = append(pieces, say(cell.Dim, "  last "+numfmt.Duration(max(t.Steady.Period, time.Second))))
 	}
 	if t.Dropped > 0 {
-		pieces = append(pieces, say(cell.Dim, "  dropped "), loud(cell.Bad, figure.Rate(t.Dropped)))
+		pieces = append(pieces, say(cell.Dim, "  dropped "), loud(cell.Bad, numfmt.Rate(t.Dropped)))
 	}
 	for _, kind := range errorKinds(t) {
 		pieces = append(pieces, say(cell.Bad, "  "+kind))
@@ -161,7 +161,7 @@ func errorKinds(t telemetry.Traffic) []string {
 		return strings.Compare(a, b)
 	})
 	for i, name := range names {
-		names[i] = name + " " + figure.Rate(t.Errors[name])
+		names[i] = name + " " + numfmt.Rate(t.Errors[name])
 	}
 	return names
 }
@@ -173,21 +173,21 @@ func latencies(r cell.Region, t telemetry.Traffic) int {
 		return 1
 	}
 	words(r, 0, 0,
-		say(cell.Dim, "p50 "), loud(inkP50, figure.Seconds(l.P50)),
-		say(cell.Dim, "  p99 "), loud(inkP99, figure.Seconds(l.P99)),
-		say(cell.Dim, "  p99.9 "), loud(inkP999, figure.Seconds(l.P999)),
-		say(cell.Dim, "  max "), say(cell.Plain, figure.Seconds(l.Max)))
+		say(cell.Dim, "p50 "), loud(inkP50, numfmt.Seconds(l.P50)),
+		say(cell.Dim, "  p99 "), loud(inkP99, numfmt.Seconds(l.P99)),
+		say(cell.Dim, "  p99.9 "), loud(inkP999, numfmt.Seconds(l.P999)),
+		say(cell.Dim, "  max "), say(cell.Plain, numfmt.Seconds(l.Max)))
 	return 1
 }
 
 func ratePlot(r cell.Region, d Data, w *history.Workload) {
-	p := chart.Plot{Braille: d.Braille, Format: figure.Rate}
+	p := timeplot.Plot{Braille: d.Braille, Format: numfmt.Rate}
 	n := p.Columns(r.W)
 	p.Samples, p.Bands = n, d.bands(n)
 	if r.H < 3 { // the names would hide the line
 		p.Bands = unnamed(p.Bands)
 	}
-	p.Lines = []chart.Line{
+	p.Lines = []timeplot.Line{
 		{Values: filled(&w.Achieved, n), Style: cell.In(cell.First), Mark: '*'},
 		{Values: filled(&w.Failed, n), Style: cell.In(cell.Bad), Area: true, Fill: cell.In(cell.Bad), Mark: 'x'},
 	}
@@ -195,10 +195,10 @@ func ratePlot(r cell.Region, d Data, w *history.Workload) {
 }
 
 func latencyPlot(r cell.Region, d Data, w *history.Workload) {
-	p := chart.Plot{Braille: d.Braille, Format: figure.Seconds, Log: true}
+	p := timeplot.Plot{Braille: d.Braille, Format: numfmt.Seconds, Log: true}
 	n := p.Columns(r.W)
 	p.Samples, p.Bands = n, unnamed(d.bands(n))
-	p.Lines = []chart.Line{
+	p.Lines = []timeplot.Line{
 		{Values: filled(&w.P999, n), Style: cell.In(inkP999), Mark: '+'},
 		{Values: filled(&w.P99, n), Style: cell.In(inkP99), Mark: '*'},
 		{Values: filled(&w.P50, n), Style: cell.In(inkP50), Mark: '.'},
@@ -209,7 +209,7 @@ func latencyPlot(r cell.Region, d Data, w *history.Workload) {
 	p.Draw(r)
 }
 
-func unnamed(bands []chart.Band) []chart.Band {
+func unnamed(bands []timeplot.Band) []timeplot.Band {
 	for i := range bands {
 		bands[i].Text = ""
 	}
@@ -229,8 +229,8 @@ func Heat(r cell.Region, d Data, name string) {
 		per = 2 // so that its time axis matches the other charts
 	}
 	n := max(r.W-8, 0) * per
-	columns := chart.Stretch(w.Histograms[max(len(w.Histograms)-n, 0):], n)
-	chart.Heat{Columns: columns, Per: per, Fine: d.Color && !d.ASCII, Samples: n, Bands: unnamed(d.bands(n)), Format: figure.Seconds}.Draw(r.Sub(0, 0, r.W-1, r.H))
+	columns := timeplot.Stretch(w.Histograms[max(len(w.Histograms)-n, 0):], n)
+	timeplot.Heat{Columns: columns, Per: per, Fine: d.Color && !d.ASCII, Samples: n, Bands: unnamed(d.bands(n)), Format: numfmt.Seconds}.Draw(r.Sub(0, 0, r.W-1, r.H))
 }
 
 // Histogram draws the latencies of a workload in the last window as bars.
@@ -254,13 +254,13 @@ func Histogram(r cell.Region, d Data, name string) {
 			count += b.Count
 		}
 		up := part[len(part)-1].UpTo
-		r.Right(9, y, "≤ "+figure.Seconds(up), cell.In(cell.Dim), 9)
+		r.Right(9, y, "≤ "+numfmt.Seconds(up), cell.In(cell.Dim), 9)
 		width := r.W - 9 - 2 - 15
 		if width > 0 {
-			chart.Bar(r, 10, y, width, float64(count)/float64(max(top*uint64(per), 1)), cell.In(ink(up, t.Latency)), d.ASCII)
+			timeplot.Bar(r, 10, y, width, float64(count)/float64(max(top*uint64(per), 1)), cell.In(ink(up, t.Latency)), d.ASCII)
 		}
-		r.Right(r.W-7, y, figure.Count(float64(count)), cell.Style{}, 6)
-		r.Right(r.W-1, y, figure.Percent(float64(count)/math.Max(float64(total), 1)), cell.In(cell.Dim), 6)
+		r.Right(r.W-7, y, numfmt.Count(float64(count)), cell.Style{}, 6)
+		r.Right(r.W-1, y, numfmt.Percent(float64(count)/math.Max(float64(total), 1)), cell.In(cell.Dim), 6)
 	}
 }
 
@@ -305,13 +305,13 @@ func targets(r cell.Region, t telemetry.Traffic) {
 	if r.H < 2 {
 		return
 	}
-	words(r, 1, 0, say(cell.Dim, t.Target+", "+t.Loop+" loop, "+figure.Count(float64(t.InFlight))+" in flight, "+
-		figure.Count(float64(t.TotalSent))+" sent, "+figure.Count(float64(t.TotalFailed))+" failed"))
+	words(r, 1, 0, say(cell.Dim, t.Target+", "+t.Loop+" loop, "+numfmt.Count(float64(t.InFlight))+" in flight, "+
+		numfmt.Count(float64(t.TotalSent))+" sent, "+numfmt.Count(float64(t.TotalFailed))+" failed"))
 	for i, target := range t.Targets {
 		if i+1 >= r.H {
 			break
 		}
-		words(r, 1, 1+i, say(cell.Plain, target.Target), say(cell.First, "  "+figure.Rate(target.Rate)), say(cell.Third, "  p99 "+figure.Seconds(target.P99)),
-			say(errorInk(target.ErrorRate), "  "+figure.Percent(target.ErrorRate)+" errors"))
+		words(r, 1, 1+i, say(cell.Plain, target.Target), say(cell.First, "  "+numfmt.Rate(target.Rate)), say(cell.Third, "  p99 "+numfmt.Seconds(target.P99)),
+			say(errorInk(target.ErrorRate), "  "+numfmt.Percent(target.ErrorRate)+" errors"))
 	}
 }

@@ -3,7 +3,7 @@ package pane
 import (
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 )
 
 // Wrap breaks lines that are wider than the given number of columns, between words if possible. A continued line has the

@@ -3,8 +3,8 @@ package topology
 import (
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/draw/layout"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/layout"
 )
 
 // A pipeline that is too long for the window is drawn in bands, one below the other. Each band repeats the topics or

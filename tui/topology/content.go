@@ -3,8 +3,8 @@ package topology
 import (
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/judge/diagram"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/diagram"
 )
 
 // content contains the boxes and lines of a picture.

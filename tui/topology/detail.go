@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 )
 
 // A larger window never shows less, because the picture grows in a fixed order, and each step keeps what the earlier

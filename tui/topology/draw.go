@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/chart"
+	"github.com/ddsctl/ddsctl/tui/internal/timeplot"
 )
 
 // Picture determines how a frame is drawn.
@@ -199,13 +199,13 @@ func drawSpark(r cell.Region, values []float64) {
 		return
 	}
 	x := r.Text(0, 0, "cpu ", cell.In(cell.Faint), r.W)
-	chart.Spark(r, x, 0, r.W-x, condensed(values, r.W-x), cell.In(cell.First))
+	timeplot.Spark(r, x, 0, r.W-x, condensed(values, r.W-x), cell.In(cell.First))
 }
 
 // condensed returns n values: the means of equal parts of a series, or NaN for a part without any known value.
 func condensed(values []float64, n int) []float64 {
 	if len(values) <= n || n < 1 {
-		return chart.Stretch(values, n)
+		return timeplot.Stretch(values, n)
 	}
 	means := make([]float64, n)
 	for i := range means {
@@ -284,7 +284,7 @@ func drawTopic(b cell.Region, it *item) {
 		style, lagStyle = cell.In(cell.Warn), cell.In(cell.Warn).With(cell.Bold)
 	}
 	if t.lag >= 0 {
-		lag = "lag " + figure.Count(t.lag)
+		lag = "lag " + numfmt.Count(t.lag)
 	}
 	if b.H < 3 {
 		used := b.Text(0, 0, topicPrefix+" "+cell.Middle(t.name, b.W-aroundName), style.With(cell.Bold), b.W)
@@ -314,7 +314,7 @@ func (t *topic) rate(width int) string {
 	if t.published < 0 {
 		return ""
 	}
-	return fitting(width, figure.Count(t.published)+" msg/s", figure.Rate(t.published))
+	return fitting(width, numfmt.Count(t.published)+" msg/s", numfmt.Rate(t.published))
 }
 
 // count returns how many nodes have at least the given severity.

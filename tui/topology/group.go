@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 )
 
 // drawGroup draws the content of a folded box: a list of its nodes or, if there are too many, how many are in which
@@ -158,7 +158,7 @@ func (it *item) usage(width int) string {
 		return ""
 	}
 	texts := cpuTexts(cpu / known)
-	return whole(width, "mean "+texts[0]+"  "+figure.Bytes(memory/known), "mean "+texts[0])
+	return whole(width, "mean "+texts[0]+"  "+numfmt.Bytes(memory/known), "mean "+texts[0])
 }
 
 // listWidth returns the width of a folded box that just fits the names of its nodes.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -35,13 +35,13 @@ func (l load) parts() (out []part) {
 	if l.sampled {
 		about = "~"
 	}
-	rate := []string{about + figure.Rate(l.rate-l.chatter)}
+	rate := []string{about + numfmt.Rate(l.rate-l.chatter)}
 	switch {
 	case l.messages:
-		rate = []string{about + figure.Count(l.rate) + " msg/s", rate[0]}
+		rate = []string{about + numfmt.Count(l.rate) + " msg/s", rate[0]}
 	case l.background():
 		ink = cell.Faint
-		rate = []string{about + figure.Rate(l.rate)}
+		rate = []string{about + numfmt.Rate(l.rate)}
 		out = append(out, part{[]string{"checks"}, cell.In(ink), rankKind})
 	case l.opaque == telemetry.ProtocolTLS:
 		out = append(out, part{[]string{"TLS"}, cell.In(cell.Role), rankKind})
@@ -50,7 +50,7 @@ func (l load) parts() (out []part) {
 	}
 	out = append(out, part{rate, cell.In(ink), rankRate})
 	if share := l.errors(); share > 0 {
-		text, style := figure.Percent(share), cell.In(cell.Bad).With(cell.Bold)
+		text, style := numfmt.Percent(share), cell.In(cell.Bad).With(cell.Bold)
 		if l.neutral {
 			style = cell.In(cell.Plain)
 		} else if share < 0.01 || l.rejected {
@@ -63,18 +63,18 @@ func (l load) parts() (out []part) {
 		out = append(out, part{texts, style, rankErrors})
 	}
 	if l.cancelled > 0 {
-		texts := []string{figure.Rate(l.cancelled) + " cancelled", "cancels"}
+		texts := []string{numfmt.Rate(l.cancelled) + " cancelled", "cancels"}
 		out = append(out, part{texts, cell.In(cell.Dim), rankKind})
 	}
 	switch {
 	case l.waiting > 0:
-		count, style := figure.Count(float64(l.waiting)), cell.In(cell.Dim)
+		count, style := numfmt.Count(float64(l.waiting)), cell.In(cell.Dim)
 		if l.waiting >= minWaiting && !l.neutral {
 			style = cell.In(cell.Warn).With(cell.Bold)
 		}
-		out = append(out, part{[]string{count + " waiting " + figure.Seconds(l.wait), count + " waiting", count + " wait", "wait"}, style, rankWaiting})
+		out = append(out, part{[]string{count + " waiting " + numfmt.Seconds(l.wait), count + " waiting", count + " wait", "wait"}, style, rankWaiting})
 	case l.p99 > 0 && !l.background():
-		p99 := figure.Seconds(l.p99)
+		p99 := numfmt.Seconds(l.p99)
 		if l.merged {
 			p99 = "≤" + p99
 		}
@@ -92,7 +92,7 @@ func (s *stroke) parts() (out []part) {
 	case s.end != "":
 		out = append(out, part{[]string{s.end}, cell.In(s.endInk).With(cell.Bold), rankFault})
 	}
-	text := figure.ByteRate(s.bytes)
+	text := numfmt.ByteRate(s.bytes)
 	switch {
 	case s.bare:
 		return out

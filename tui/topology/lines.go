@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -33,7 +33,7 @@ func tight(text string) string { return strings.ReplaceAll(text, " %", "%") }
 
 // cpuTexts returns the ways to write a processor usage, as a percentage of one core.
 func cpuTexts(cores float64) []string {
-	text := "cpu " + figure.Percent(cores)
+	text := "cpu " + numfmt.Percent(cores)
 	return []string{text, tight(text)}
 }
 
@@ -57,7 +57,7 @@ func (v *View) lines(it *item, n *node, width, count int) []line {
 	}
 	if n.workloads > 0 {
 		add(n.results(width))
-		if p99 := figure.Seconds(n.p99); n.p99 > 0 {
+		if p99 := numfmt.Seconds(n.p99); n.p99 > 0 {
 			if n.workloads > 1 {
 				p99 = "≤" + p99
 			}
@@ -83,12 +83,12 @@ func (v *View) lines(it *item, n *node, width, count int) []line {
 	}
 	if n.CPU != nil && n.Memory != nil {
 		cpu := cpuTexts(*n.CPU)
-		add(whole(width, cpu[0]+"  "+figure.Bytes(float64(*n.Memory)), cpu[0], cpu[1]), cell.Dim)
+		add(whole(width, cpu[0]+"  "+numfmt.Bytes(float64(*n.Memory)), cpu[0], cpu[1]), cell.Dim)
 	}
 	if top := n.inbound.top.Name; top != "" && !n.out() {
 		add(top, cell.Dim)
 	} else if n.Received != nil && n.Sent != nil {
-		in, sent := figure.ByteRate(*n.Received), figure.ByteRate(*n.Sent)
+		in, sent := numfmt.ByteRate(*n.Received), numfmt.ByteRate(*n.Sent)
 		add(whole(width, "↓"+in+" ↑"+sent, "↓"+in), cell.Dim)
 	}
 	if len(out) == 0 && !n.outsider {
@@ -102,7 +102,7 @@ func (v *View) lines(it *item, n *node, width, count int) []line {
 func (l load) lines(width, rows int) []line {
 	const everything = 0.995
 	text, ink := l.brief(width)
-	first, rate := line{text, cell.In(ink)}, figure.Rate(l.rate-l.chatter)
+	first, rate := line{text, cell.In(ink)}, numfmt.Rate(l.rate-l.chatter)
 	switch {
 	case text == "":
 		return nil
@@ -150,10 +150,10 @@ func (n *node) stateLines(width int) (out []line) {
 
 // results returns the rate and the errors of a client's workloads.
 func (n *node) results(width int) (string, cell.Ink) {
-	rate := figure.Rate(n.achieved)
+	rate := numfmt.Rate(n.achieved)
 	if n.errs <= 0 {
 		return whole(width, rate), cell.Plain
 	}
-	share := figure.Percent(telemetry.Traffic{Achieved: n.achieved, Succeeded: n.achieved - n.errs}.ErrorRate())
+	share := numfmt.Percent(telemetry.Traffic{Achieved: n.achieved, Succeeded: n.achieved - n.errs}.ErrorRate())
 	return whole(width, rate+" "+share+" fail", share+" fail", "✗ "+share, "✗"+tight(share)), cell.Warn
 }

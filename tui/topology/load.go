@@ -3,8 +3,7 @@ package topology
 import (
 	"cmp"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/chatter"
-	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -36,7 +35,7 @@ type load struct {
 func loadOf(r *telemetry.Requests) load {
 	l := load{known: true, rate: r.Rate, period: r.Period.Seconds(), p50: r.Latency.P50, p99: r.Latency.P99, sampled: r.Sampled > 0}
 	l.http = r.Protocol == "http"
-	if opaque.Is(r.Protocol) {
+	if reqkind.IsOpaque(r.Protocol) {
 		l.opaque = r.Protocol
 	}
 	if r.ErrorRate != nil {
@@ -61,7 +60,7 @@ func loadOf(r *telemetry.Requests) load {
 }
 
 // IsChatter reports whether an operation checks on a server or keeps a session alive, instead of asking for work.
-func IsChatter(operation string) bool { return chatter.Is(operation) }
+func IsChatter(operation string) bool { return reqkind.IsBackground(operation) }
 
 // background reports whether there is nothing but chatter.
 func (l load) background() bool { return l.chatter > 0 && l.chatter >= l.rate }

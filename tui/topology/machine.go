@@ -5,9 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/draw/layout"
-	"github.com/ddsctl/ddsctl/internal/draw/machine"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/layout"
 )
 
 // machineSeparator is between the words of several machines, in the name of a frame around folded boxes.
@@ -84,5 +83,5 @@ func machineTitle(f layout.Frame) string {
 	if more := strings.Count(f.Name, machineSeparator); more > 0 {
 		return fmt.Sprint(more+1, " machines")
 	}
-	return machine.Title
+	return layout.MachineTitle
 }

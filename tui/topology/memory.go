@@ -7,10 +7,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/diagram"
-	"github.com/ddsctl/ddsctl/internal/judge/mark"
-	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/labs/series"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/diagram"
+	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
 )
 
 // outsiders are ends of links that are not nodes of the lab.
@@ -94,7 +94,7 @@ type Memory struct {
 	version int
 	updates int // changes with every Snapshot
 	clock   time.Time
-	marks   mark.Tracker
+	marks   symptom.Tracker
 	strains map[string]Strain
 	byNeed  []telemetry.Node // nil after a change
 

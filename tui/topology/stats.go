@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/judge/mark"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
 )
 
 // Stat is a statistic of a component.
@@ -22,19 +22,19 @@ func (s Stat) Text() string {
 	switch {
 	case strings.HasSuffix(n, "hit_rate"), strings.HasSuffix(n, "miss_rate"), strings.HasSuffix(n, "error_rate"),
 		strings.HasSuffix(n, "_ratio"), strings.HasSuffix(n, "utilization"), n == capacityUsed:
-		return figure.Percent(s.Value)
+		return numfmt.Percent(s.Value)
 	case strings.HasSuffix(n, "_rate"): // such as an arrival rate
-		return figure.Rate(s.Value)
+		return numfmt.Rate(s.Value)
 	case strings.HasSuffix(n, "_bytes_per_second"):
-		return figure.ByteRate(s.Value)
+		return numfmt.ByteRate(s.Value)
 	case strings.HasSuffix(n, "_per_second"):
-		return figure.Rate(s.Value)
+		return numfmt.Rate(s.Value)
 	case strings.Contains(n, "bytes"), strings.HasSuffix(n, "memory"):
-		return figure.Bytes(s.Value)
+		return numfmt.Bytes(s.Value)
 	case strings.HasSuffix(n, "_seconds"):
-		return figure.Seconds(s.Value)
+		return numfmt.Seconds(s.Value)
 	}
-	return figure.Count(s.Value)
+	return numfmt.Count(s.Value)
 }
 
 // Label returns the name of the statistic for display.
@@ -54,7 +54,7 @@ func (s Stat) Short() string {
 	if form, ok := shortForms[s.Name]; ok {
 		value := s.Text()
 		if strings.HasSuffix(form, "/s") {
-			value = figure.Count(s.Value)
+			value = numfmt.Count(s.Value)
 		}
 		return strings.Replace(form, "#", value, 1)
 	}
@@ -119,8 +119,8 @@ func rank(name string) int {
 func Stats(n telemetry.Node) []Stat {
 	out := make([]Stat, 0, len(n.Stats))
 	for name, value := range n.Stats {
-		if base, ok := strings.CutSuffix(name, mark.SecondsSum); ok { // of a histogram, of which the mean is useful
-			if count := n.Stats[base+mark.SecondsCount]; count > 0 {
+		if base, ok := strings.CutSuffix(name, symptom.SecondsSum); ok { // of a histogram, of which the mean is useful
+			if count := n.Stats[base+symptom.SecondsCount]; count > 0 {
 				out = append(out, Stat{base + "_seconds", value / count})
 			}
 			continue

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/judge/mark"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
 )
 
 // Strain is the reason why a node that is running is probably slow or fails. The zero value means that there is none.
@@ -21,7 +21,7 @@ type Strain struct {
 
 // ResponseTime returns the mean time in seconds that a node needs for a request, if its component has a histogram of
 // them.
-func ResponseTime(n telemetry.Node) (float64, bool) { return mark.ResponseTime(n) }
+func ResponseTime(n telemetry.Node) (float64, bool) { return symptom.ResponseTime(n) }
 
 // Strains returns the nodes that are running but strained, by name. The caller must not change the result.
 func (m *Memory) Strains() map[string]Strain { return m.strains }
@@ -36,7 +36,7 @@ func (m *Memory) judge(s telemetry.Snapshot) {
 		if n.present && !s.FiguresOnly {
 			for _, found := range m.marks.Of(name) {
 				n.strains = append(n.strains, m.strainFor(n, found))
-				n.Health = mark.HealthWith(found.Kind, n.Health)
+				n.Health = symptom.HealthWith(found.Kind, n.Health)
 			}
 		}
 		n.severity = n.need()
@@ -52,7 +52,7 @@ func (m *Memory) judge(s telemetry.Snapshot) {
 
 // strainFor returns a mark as it is drawn. Its percentages are those of the node's links, which may cover another
 // period than the mark.
-func (m *Memory) strainFor(n *node, found mark.Mark) Strain {
+func (m *Memory) strainFor(n *node, found symptom.Mark) Strain {
 	if l := m.links[linkName{found.Caller, n.Name}]; l != nil {
 		found = found.WithShares(n.inbound.errors(), l.load.errors())
 	}
@@ -61,7 +61,7 @@ func (m *Memory) strainFor(n *node, found mark.Mark) Strain {
 
 // judgeLinks sets apart the failures that are intended, and adds up the requests that each node gets.
 func (m *Memory) judgeLinks(s telemetry.Snapshot) {
-	rejects := func(found mark.Mark) bool { return found.Kind == mark.Rejects }
+	rejects := func(found symptom.Mark) bool { return found.Kind == symptom.Rejects }
 	for _, seen := range s.Links {
 		l := m.links[linkName{seen.From, seen.To}]
 		if l == nil {

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/judge/mark"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
 )
 
 // topic is a topic of a broker. The picture shows it in place of the broker, between its publishers and its
@@ -165,7 +165,7 @@ func (m *Memory) joinTopic(t *topic) (changed bool) {
 	return changed
 }
 
-func (t *topic) behind(lag float64) bool { return !t.neutral && mark.IsBacklog(lag, t.published) }
+func (t *topic) behind(lag float64) bool { return !t.neutral && symptom.IsBacklog(lag, t.published) }
 
 // isBroker reports whether the picture shows topics in place of the links to a node.
 func (m *Memory) isBroker(n *node) bool {

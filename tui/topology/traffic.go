@@ -1,9 +1,9 @@
 package topology
 
 import (
-	"github.com/ddsctl/ddsctl/internal/judge/diagram"
-	"github.com/ddsctl/ddsctl/internal/judge/mark"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/diagram"
+	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
 )
 
 // traffic adds the results of workloads to their clients and their links. If the wire has counted the same requests,
@@ -26,7 +26,7 @@ func (m *Memory) traffic(all []telemetry.Traffic) {
 			}
 			if to := m.nodes[name.to]; to != nil && (to.Name == host || (to.Service == host && m.replicas(host) == 1)) {
 				sum := measured[l]
-				expired := mark.Unsent(t) - t.Dropped // they count as failed, but were never on the link
+				expired := symptom.Unsent(t) - t.Dropped // they count as failed, but were never on the link
 				sent := max(t.Achieved-expired, t.Succeeded)
 				sum.add(load{known: true, rate: sent, judged: sent, failed: sent - t.Succeeded, p99: t.Latency.P99})
 				measured[l] = sum
@@ -61,5 +61,5 @@ func (m *Memory) replicas(service string) int {
 // describesLink reports whether the figures of a workload are also those of the link to its target. A Kafka client
 // sends batches, also to other brokers.
 func describesLink(t telemetry.Traffic) bool {
-	return t.OtherTargets == 0 && t.Protocol != "kafka" && mark.Unsent(t) == 0
+	return t.OtherTargets == 0 && t.Protocol != "kafka" && symptom.Unsent(t) == 0
 }

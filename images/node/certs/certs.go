@@ -24,7 +24,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
 )
 
 // The files in the folder.
@@ -107,7 +107,7 @@ func IssueTicketKey(dir string) error {
 	if _, err := rand.Read(secret); err != nil {
 		return err
 	}
-	return wholefile.Write(filepath.Join(dir, TicketFile), 0o640, func(w io.Writer) error {
+	return atomicfile.Write(filepath.Join(dir, TicketFile), 0o640, func(w io.Writer) error {
 		_, err := w.Write(secret)
 		return err
 	})
@@ -238,5 +238,5 @@ func readBlock(name string) (*pem.Block, error) {
 }
 
 func writePEM(dir, name string, mode fs.FileMode, block *pem.Block) error {
-	return wholefile.Write(filepath.Join(dir, name), mode, func(w io.Writer) error { return pem.Encode(w, block) })
+	return atomicfile.Write(filepath.Join(dir, name), mode, func(w io.Writer) error { return pem.Encode(w, block) })
 }

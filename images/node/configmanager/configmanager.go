@@ -18,8 +18,8 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
 // Teller notifies an application that its file has changed.
@@ -179,7 +179,7 @@ func (m *Manager) carry(ctx context.Context, value []byte, revision int64) error
 	if err == nil && bytes.Equal(old, value) {
 		return nil
 	}
-	if err := wholefile.Put(m.options.File, 0o644, value); err != nil {
+	if err := atomicfile.Put(m.options.File, 0o644, value); err != nil {
 		return fmt.Errorf("write %s: %w", m.options.File, err)
 	}
 	m.options.Log.Info("configuration written", "file", m.options.File, "revision", revision, "bytes", len(value))

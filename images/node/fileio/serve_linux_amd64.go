@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/images/node/beside"
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
 // scanInterval is how often Serve looks for processes that none of the node's other processes started, such as those of `docker exec`.

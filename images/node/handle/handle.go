@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
 // Handle is the path of a symbolic link to the program of a running process, /proc/PID/exe. Commands in the same container use it to run

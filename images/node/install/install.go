@@ -10,7 +10,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
 )
 
 // To copies the running program to the folder, under its own name. An existing file is replaced atomically: processes
@@ -30,7 +30,7 @@ func Copy(program, path string) error {
 		return fmt.Errorf("install: %w", err)
 	}
 	defer func() { _ = from.Close() }()
-	err = wholefile.Write(path, 0o755, func(to io.Writer) error {
+	err = atomicfile.Write(path, 0o755, func(to io.Writer) error {
 		_, err := io.Copy(to, from)
 		return err
 	})

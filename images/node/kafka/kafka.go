@@ -21,7 +21,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"github.com/ddsctl/ddsctl/images/node/serving"
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
 // Record is what a producer sends, as JSON. Source and Number together identify it.

@@ -18,7 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/images/node/workqueue/job"
-	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 )
 
 // letters counts letters: `LETTER NUMBER`, sorted.

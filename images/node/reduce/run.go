@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
 )
 
 // run is a single run over the whole input. Its folder contains plan.json and a file for each partial result.
@@ -71,12 +71,12 @@ func (r *run) save() error {
 	if err != nil {
 		return err
 	}
-	return wholefile.Put(filepath.Join(r.folder, planFile), 0o600, text)
+	return atomicfile.Put(filepath.Join(r.folder, planFile), 0o600, text)
 }
 
 // keep stores a part on disk.
 func (r *run) keep(p Part, result []byte) error {
-	if err := wholefile.Put(r.path(p), 0o600, result); err != nil {
+	if err := atomicfile.Put(r.path(p), 0o600, result); err != nil {
 		return err
 	}
 	r.parts[p] = int64(len(result))

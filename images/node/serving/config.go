@@ -9,7 +9,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/yamlerror"
+	"github.com/ddsctl/ddsctl/lib/yamlerror"
 )
 
 // ReadConfig reads a YAML file into config. An unknown key is an error, and an empty file changes nothing. In errors, what

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
 // checkTimeout is how long Check waits for a sign of activity. On a busy machine, a process may have to wait for a while.

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/images/node/handle"
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
 // holder is a process that occupies memory. If the node runs out of memory, the kernel usually kills this process, because it is a large

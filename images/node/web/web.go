@@ -27,7 +27,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/images/node/internal/label"
 	"github.com/ddsctl/ddsctl/images/node/serving"
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
 // Options configures the service. With the zero value, it responds immediately and never fails.

@@ -1,7 +1,7 @@
 // Package attempts says which attempts at a task an instructor can read, for the command line and the pages.
 package attempts
 
-import "github.com/ddsctl/ddsctl/scenarios/class/board"
+import "github.com/ddsctl/ddsctl/internal/class/board"
 
 // Attempt is one version of a student's files.
 type Attempt struct {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/internal/class"
 )
 
 // Assigned returns those of a lecturer's labs that students get: the labs of which an assignment has an exercise, a

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/internal/class"
 )
 
 func TestALabIsWithheldUntilOneOfItsPartsIsAssigned(t *testing.T) {

@@ -14,9 +14,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
 // The stages of a lab's program and its incidents count as labs of their own.

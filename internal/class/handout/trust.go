@@ -10,8 +10,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/scenarios/class"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/scenarios/class"
-	"github.com/ddsctl/ddsctl/scenarios/class/assign"
+	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/assign"
 )
 
 // Withdrawn is the duration that ends a standing extension.

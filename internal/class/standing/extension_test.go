@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/internal/class"
 )
 
 var due = time.Date(2027, 1, 15, 0, 0, 0, 0, time.UTC)

@@ -4,7 +4,7 @@ package standing
 import (
 	"slices"
 
-	"github.com/ddsctl/ddsctl/scenarios/class"
+	"github.com/ddsctl/ddsctl/internal/class"
 )
 
 // Rules are all standing decisions of a class. `class assign --all -o json` prints them, so their JSON must stay

@@ -10,12 +10,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
-	"github.com/ddsctl/ddsctl/labs/internal/suggest"
-	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/strict"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/spelling"
 )
 
 // Entry is the part of an exercise that the learner must not see in advance.
@@ -73,7 +73,7 @@ func read(folder labfile.Folder, lab *format.Lab) (File, error) {
 	}
 	text, err := labfile.ReadText(folder.Files, lab.Answers)
 	if err != nil {
-		return File{}, mark.Problems{lab.Problem("answers", "cannot read the answers: %s", err)}.Err()
+		return File{}, diag.Problems{lab.Problem("answers", "cannot read the answers: %s", err)}.Err()
 	}
 	return decodeAnswers(folder.ShownFile(lab.Answers), text, lab)
 }
@@ -81,7 +81,7 @@ func read(folder labfile.Folder, lab *format.Lab) (File, error) {
 // withPlaceOfAnswer adds where the key answer belongs, if an answers file has it in another place.
 func withPlaceOfAnswer(err error) error {
 	const unknown = `unknown key "answer"`
-	problems, _ := errors.AsType[mark.Problems](err)
+	problems, _ := errors.AsType[diag.Problems](err)
 	for i, p := range problems {
 		if strings.HasPrefix(p.Text, unknown) {
 			problems[i].Text = unknown + ": write the right choice directly under the exercise's id, beside explanation"
@@ -90,14 +90,14 @@ func withPlaceOfAnswer(err error) error {
 	return err
 }
 
-// decodeAnswers decodes an answers file, and checks it against the exercises of the lab. The error is mark.Problems.
+// decodeAnswers decodes an answers file, and checks it against the exercises of the lab. The error is diag.Problems.
 func decodeAnswers(name string, text []byte, lab *format.Lab) (File, error) {
 	file := File{text: text}
 	var err error
 	if file.Places, err = strict.Decode(name, text, &file.ByID, "the answers file"); err != nil {
 		return File{}, withPlaceOfAnswer(err)
 	}
-	var problems mark.Problems
+	var problems diag.Problems
 	var ids []string
 	for i, e := range lab.Exercises {
 		ids = append(ids, e.ID)
@@ -163,7 +163,7 @@ func decodeAnswers(name string, text []byte, lab *format.Lab) (File, error) {
 	for _, id := range slices.Sorted(maps.Keys(file.ByID)) {
 		if !slices.Contains(ids, id) {
 			problems = append(problems,
-				file.Problem(id, "%s has no exercise %q%s", labfile.Format, id, suggest.Meant(id, ids)))
+				file.Problem(id, "%s has no exercise %q%s", labfile.Format, id, spelling.DidYouMean(id, ids)))
 		}
 	}
 	return file, problems.Err()

@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/internal/fixture"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 )
 
 const quizLab = `version: 1

@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/answer"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/answer"
+	"github.com/ddsctl/ddsctl/labs/diag"
 )
 
 const countAnswers = "count:\n"
@@ -78,7 +78,7 @@ func TestLintRefusesAToleranceThatIncludesAWrongNumber(t *testing.T) {
 		dir := misled(t, filepath.Join(t.TempDir(), c.folder), countAnswers, countAnswers+"  "+c.answers+"\n")
 		all, err := labs.Lint(t.Context(), dir, labs.LintOptions{})
 		require.NoError(t, err)
-		var found mark.Problems
+		var found diag.Problems
 		for _, f := range all {
 			if strings.Contains(f.Text, "count") && !strings.Contains(f.Text, "no hints") {
 				found = append(found, f)

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
-	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
 // WithSealedAnswers returns the text of a lab.yaml that contains the values of its answers file, sealed, instead of the
@@ -24,13 +24,13 @@ func WithSealedAnswers(folder labfile.Folder, lab *format.Lab, text []byte) ([]b
 	if err := answers.addTo(lab); err != nil {
 		return nil, err
 	}
-	if text, err = mark.Text(labfile.Format, text); err != nil {
+	if text, err = diag.Text(labfile.Format, text); err != nil {
 		return nil, err
 	}
 	lines := strings.SplitAfter(string(text), "\n")
 	key := lab.Problem("answers", "must be on one line with its key")
 	if key.Line > len(lines) || !strings.HasPrefix(lines[key.Line-1], "answers:") {
-		return nil, mark.Problems{key}.Err()
+		return nil, diag.Problems{key}.Err()
 	}
 	lines[key.Line-1] = ""
 	for i, e := range slices.Backward(lab.Exercises) { // from the end, so that the numbers of earlier lines stay valid

@@ -6,27 +6,27 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
+	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
 // The functions of this file edit YAML line by line, which keeps the comments and the layout of everything else.
 
 // positions finds the paths of a decoded YAML file.
 type positions interface {
-	Problem(path, format string, args ...any) mark.Problem
+	Problem(path, format string, args ...any) diag.Problem
 }
 
 // replaceValues replaces values in a YAML file. values maps their paths to the new texts.
 func replaceValues(file positions, text []byte, values map[string]string) ([]byte, error) {
 	lines := strings.SplitAfter(string(text), "\n")
-	place := func(path string) mark.Problem { return file.Problem(path, "must be on its own line") }
+	place := func(path string) diag.Problem { return file.Problem(path, "must be on its own line") }
 	lastFirst := func(a, b string) int { return place(b).Line - place(a).Line }
 	for _, path := range slices.SortedFunc(maps.Keys(values), lastFirst) {
 		key := path[strings.LastIndex(path, ".")+1:]
 		var ok bool
 		if lines, ok = replaceValue(lines, place(path).Line-1, key, values[path]); !ok {
-			return nil, hint.Wrap(mark.Problems{place(path)}.Err(),
+			return nil, hint.Wrap(diag.Problems{place(path)}.Err(),
 				"write `%s:` on its own line; nothing was changed", key)
 		}
 	}
@@ -43,7 +43,7 @@ func appendEntry(file positions, lines []string, path, entry string) ([]string, 
 	indent, end := at.Column-1, at.Line
 	if end > len(lines) || !blockKey.MatchString(lines[end-1]) ||
 		len(lines[end-1])-len(strings.TrimLeft(lines[end-1], " -")) != indent {
-		return nil, mark.Problems{at}.Err()
+		return nil, diag.Problems{at}.Err()
 	}
 	for i := end; i < len(lines); i++ {
 		text := strings.TrimSpace(lines[i])

@@ -12,9 +12,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/fixture"
-	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
 var misledLab = map[string]string{
@@ -106,7 +106,7 @@ func TestLintChecksMisconceptions(t *testing.T) {
 		dir := misled(t, filepath.Join(t.TempDir(), folder), changes...)
 		all, err := labs.Lint(t.Context(), dir, labs.LintOptions{})
 		require.NoError(t, err)
-		var found mark.Problems
+		var found diag.Problems
 		for _, f := range all {
 			if strings.HasSuffix(f.File, "answers.yaml") {
 				found = append(found, f)

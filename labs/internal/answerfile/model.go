@@ -9,10 +9,10 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
-	"github.com/ddsctl/ddsctl/labs/internal/suggest"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/lib/spelling"
 )
 
 // ModelSolution is how an exercise is passed: the key solution in the answers file. A learner's copy contains only its
@@ -124,7 +124,7 @@ func ReadSolutions(folder labfile.Folder) (File, error) {
 		return answers, err
 	}
 
-	var problems mark.Problems
+	var problems diag.Problems
 	for _, e := range declared.Exercises {
 		add := func(at, variant string, edits *[]Replacement) {
 			first, err := editsOfVariant(folder.Files, declared, variant, e)
@@ -152,7 +152,7 @@ func editsOfVariant(files fs.FS, lab *format.Lab, name string, e format.Exercise
 	case name == "":
 		return nil, nil
 	case !known:
-		near := suggest.Meant(name, slices.Collect(maps.Keys(lab.Variants)))
+		near := spelling.DidYouMean(name, slices.Collect(maps.Keys(lab.Variants)))
 		return nil, fmt.Errorf("the lab has no variant %q%s", name, near)
 	}
 

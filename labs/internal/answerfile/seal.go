@@ -8,9 +8,9 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // Seal hides the answers and explanations in the files of a lab, and returns the IDs of the changed exercises.

@@ -12,9 +12,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/fixture"
-	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
@@ -48,7 +48,7 @@ func TestEveryLabOfTheCatalogueIsInOrder(t *testing.T) {
 	require.Len(t, entries, len(folders), "every folder of a chapter is a lab")
 	findings, err := labs.LintCatalogue(t.Context(), labs.LintOptions{})
 	require.NoError(t, err)
-	require.Empty(t, mark.Problems(findings).Error())
+	require.Empty(t, diag.Problems(findings).Error())
 
 	slugs, ports := map[string]bool{}, map[string]string{}
 	for _, entry := range entries {

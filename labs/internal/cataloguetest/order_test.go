@@ -6,7 +6,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/internal/book"
 )
 
 func TestTheCatalogueIsInTheOrderOfTheBook(t *testing.T) {
@@ -20,7 +19,7 @@ func TestTheCatalogueIsInTheOrderOfTheBook(t *testing.T) {
 			first[e.Chapter] = e.Slug
 		}
 	}
-	require.Equal(t, book.Order, slugs, "add a new lab to its chapter in labs/internal/book/order.go")
+	require.Equal(t, labs.BookOrder, slugs, "add a new lab to its chapter in labs/order.go")
 	require.Equal(t, []string{"replicated-service", "sharded-memcache", "video-thumbnailer", "join-barrier"},
 		[]string{first[5], first[6], first[10], first[12]})
 }

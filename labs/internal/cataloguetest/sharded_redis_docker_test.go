@@ -15,8 +15,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/enginetest"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
@@ -35,7 +35,7 @@ type running struct {
 // up starts a lab after change has edited it.
 func up(t *testing.T, ref string, options labs.Options, change func(*labs.Lab)) *running {
 	t.Helper()
-	if enginetest.Skipped() {
+	if ostest.SkipsEngine() {
 		t.Skip("needs a container engine")
 	}
 	c, err := docker.New(t.Context(), docker.Options{})

@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/fixture"
-	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
@@ -43,7 +43,7 @@ func TestALabFileIsGuessedFromAComposeFile(t *testing.T) {
 		findings, err := labs.Lint(t.Context(), dir, labs.LintOptions{})
 		require.NoError(t, err)
 		for _, f := range findings {
-			require.Equal(t, mark.Warning, f.Severity, "%s: %s", f.Place(), f.Text)
+			require.Equal(t, diag.Warning, f.Severity, "%s: %s", f.Place(), f.Text)
 		}
 		_, err = labs.InitFromCompose(t.Context(), dir, labs.Options{})
 		require.ErrorContains(t, err, "already exists")

@@ -9,9 +9,8 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/internal/implied"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
 // ReadFormat reads the lab.yaml if there is one, without its answers file.
@@ -30,7 +29,7 @@ func (f Folder) ReadFormat() (*format.Lab, error) {
 	}
 
 	for i := range lab.Experiments {
-		implied.Supply(&lab.Experiments[i])
+		format.SupplyImplied(&lab.Experiments[i])
 	}
 	return lab, nil
 }

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/charset"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // noBreakSpace matches one after the marker of a heading or a command. On many keyboards of a Mac, # needs the Option
@@ -19,12 +19,12 @@ func ReadGuide(files fs.FS) (text, warning string, err error) {
 		return "", "", err
 	}
 	const remedy = ": save the file with the encoding UTF-8"
-	text, guessed, unknown := charset.Decode(file)
+	text, guessed, unknown := userfile.DecodeText(file)
 	if guessed.Encoding != "" {
 		warning = "is not UTF-8, so it is read as " + guessed.Encoding + remedy
 	}
 	if unknown != nil { // its commands and most of its text can still be used
-		text, _, err = charset.Decode([]byte(strings.ToValidUTF8(string(file), "\ufffd")))
+		text, _, err = userfile.DecodeText([]byte(strings.ToValidUTF8(string(file), "\ufffd")))
 		warning = "is not UTF-8, so some of its letters cannot be shown" + remedy
 	}
 	return noBreakSpace.ReplaceAllString(text, "$1 "), warning, err

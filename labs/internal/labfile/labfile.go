@@ -8,8 +8,8 @@ import (
 	"path"
 	"path/filepath"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // The files and folders that have a meaning in a lab's folder.
@@ -49,7 +49,7 @@ func Replace(name string, text []byte) error {
 	if err != nil {
 		return err
 	}
-	if err := wholefile.Put(name, info.Mode().Perm(), text); err != nil {
+	if err := atomicfile.Put(name, info.Mode().Perm(), text); err != nil {
 		return fmt.Errorf("write %s: %w", name, err)
 	}
 	return nil

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/section"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/guidetext"
 )
 
 // answeredBy reports the questions with choices that promise a result, but have nothing that shows it. A missing key
@@ -28,14 +28,14 @@ func (l *linter) answeredBy(guide string) {
 		switch {
 		case s.AnsweredBy != "":
 			if slices.ContainsFunc(steps[i+1:], isIdleAnswer) {
-				l.at(mark.Error, at+".answered_by", "%q neither runs nor measures anything, so it cannot answer %s: "+
+				l.at(diag.Error, at+".answered_by", "%q neither runs nor measures anything, so it cannot answer %s: "+
 					"give it commands or claims, or write answered_by: none", s.AnsweredBy, s.Exercise)
 			}
 		case s.View != "":
-			l.at(mark.Warning, at+".view", "%s has a view, but nothing runs for it: name the step or experiment "+
+			l.at(diag.Warning, at+".view", "%s has a view, but nothing runs for it: name the step or experiment "+
 				"that answers it with answered_by, or write answered_by: none", s.Exercise)
 		case usesKey && i+1 < len(steps) && steps[i+1].Show != "":
-			l.at(mark.Warning, at, "%s gets its verdict at once: if the next step shows the answer, add "+
+			l.at(diag.Warning, at, "%s gets its verdict at once: if the next step shows the answer, add "+
 				"answered_by: %q, and otherwise answered_by: none", s.Exercise, steps[i+1].Show)
 		}
 	}
@@ -47,7 +47,7 @@ func isOnlyText(s format.LessonStep, guide string) bool {
 		return false
 	}
 
-	for line := range strings.Lines(section.Subsections(guide)[s.Show]) {
+	for line := range strings.Lines(guidetext.Subsections(guide)[s.Show]) {
 		if strings.HasPrefix(line, "$ ") && !strings.HasPrefix(line, "$ ddsctl lab up ") {
 			return false
 		}

@@ -3,8 +3,8 @@ package lint
 import (
 	"fmt"
 
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
 // cards reports the steps that answer a question, and have no card with the quantity that decides it.
@@ -16,7 +16,7 @@ func (l *linter) cards() {
 	for _, question := range l.lab.Lesson {
 		for i, s := range l.lab.Lesson {
 			if s.Show != "" && s.Show == question.AnsweredBy && !namesItsQuantity(s) {
-				l.at(mark.Warning, fmt.Sprintf("lesson[%d]", i), "this step answers %q, but has no card with the "+
+				l.at(diag.Warning, fmt.Sprintf("lesson[%d]", i), "this step answers %q, but has no card with the "+
 					"quantity that decides it: add quantity and readings, or mark that row in its moment",
 					question.Exercise)
 			}
@@ -28,7 +28,7 @@ func (l *linter) cards() {
 func (l *linter) curves(guide string) {
 	for i, s := range l.lab.Lesson {
 		if s.Scenario != "" && !isOnlyText(s, guide) {
-			l.at(mark.Error, fmt.Sprintf("lesson[%d].show", i), "a step with a curve runs nothing: move the commands "+
+			l.at(diag.Error, fmt.Sprintf("lesson[%d].show", i), "a step with a curve runs nothing: move the commands "+
 				"of %q to another section", s.Show)
 		}
 	}

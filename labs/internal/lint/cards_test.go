@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/internal/fixture"
-	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
 func TestLintWarnsOfACardThatLacksItsQuantity(t *testing.T) {
@@ -47,7 +47,7 @@ lesson: [{exercise: q, %s}, {show: Look, view: v, %s}]
 		for _, f := range findings {
 			if strings.Contains(f.Text, `answers "q", but has no card with the quantity`) {
 				warned = true
-				assert.Equal(t, mark.Warning, f.Severity)
+				assert.Equal(t, diag.Warning, f.Severity)
 			}
 		}
 		assert.Equal(t, c.warns, warned, "%v: %v", c, findings)

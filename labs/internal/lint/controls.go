@@ -3,10 +3,10 @@ package lint
 import (
 	"fmt"
 
-	"github.com/ddsctl/ddsctl/internal/answer"
+	"github.com/ddsctl/ddsctl/labs/answer"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/answerfile"
-	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
 // controls reports the numbers of questions that cannot be read, and tolerances that accept a typical mistake.
@@ -21,7 +21,7 @@ func (l *linter) controls(answers answerfile.File) {
 		case err != nil:
 			problem := answers.Problem(e.ID, "exercise %s has a number that a learner could not enter: %s", e.ID, err)
 			if len(given.WrongNumbers) == 0 {
-				problem.Severity = mark.Warning // released versions accept such a lab
+				problem.Severity = diag.Warning // released versions accept such a lab
 			}
 			l.found = append(l.found, problem)
 		case c != nil && len(c.Wrong) == 0 && l.folder.OfCatalogue:
@@ -29,10 +29,10 @@ func (l *linter) controls(answers answerfile.File) {
 				answers.Problem(e.ID, "exercise %s names no typical mistake: add %s", e.ID, answerfile.WrongNumbersKey))
 		}
 		if err := checkControl(e); err != nil {
-			l.at(mark.Error, at+".predict.number.tolerance", "exercise %s: %s", e.ID, err)
+			l.at(diag.Error, at+".predict.number.tolerance", "exercise %s: %s", e.ID, err)
 		}
 		if err := checkPersonalControls(e); err != nil {
-			l.at(mark.Error, at+".personal", "the personal number of exercise %s: %s", e.ID, err)
+			l.at(diag.Error, at+".personal", "the personal number of exercise %s: %s", e.ID, err)
 		}
 	}
 }

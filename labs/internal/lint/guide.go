@@ -8,10 +8,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/section"
+	"github.com/ddsctl/ddsctl/labs/diag"
+	"github.com/ddsctl/ddsctl/labs/guidetext"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
-	"github.com/ddsctl/ddsctl/labs/internal/suggest"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/lib/spelling"
 )
 
 // GuideHeadings returns the words that must appear in the headings of every guide.
@@ -35,7 +35,7 @@ func (l *linter) diagrams(guide string) {
 				text := fmt.Sprintf("this diagram has %d columns, but a lesson in a terminal of 80 has room for %d",
 					width, maxDiagramWidth)
 				l.found = append(l.found,
-					mark.Problem{File: l.file(labfile.Guide), Line: start, Severity: mark.Warning, Text: text})
+					diag.Problem{File: l.file(labfile.Guide), Line: start, Severity: diag.Warning, Text: text})
 			}
 			start = 0
 		}
@@ -51,7 +51,7 @@ func (l *linter) guide() {
 		return
 	}
 	if err != nil {
-		l.found = append(l.found, mark.Problem{File: l.file(labfile.Guide), Severity: mark.Error, Text: err.Error()})
+		l.found = append(l.found, diag.Problem{File: l.file(labfile.Guide), Severity: diag.Error, Text: err.Error()})
 		return
 	}
 	if warning != "" {
@@ -87,8 +87,8 @@ func (l *linter) guide() {
 	l.curves(text)
 	for i, s := range l.lab.Lesson {
 		if s.Show != "" && !slices.Contains(sections, s.Show) {
-			l.at(mark.Error, fmt.Sprintf("lesson[%d].show", i), "%s has no heading \"### %s\"%s", labfile.Guide, s.Show,
-				suggest.Meant(s.Show, sections))
+			l.at(diag.Error, fmt.Sprintf("lesson[%d].show", i), "%s has no heading \"### %s\"%s", labfile.Guide, s.Show,
+				spelling.DidYouMean(s.Show, sections))
 		}
 	}
 	l.typedCommands(text)
@@ -96,7 +96,7 @@ func (l *linter) guide() {
 
 // typedCommands reports each step that does not name exactly one of its commands for the learner to type.
 func (l *linter) typedCommands(guide string) {
-	sections := section.Subsections(guide)
+	sections := guidetext.Subsections(guide)
 	for i, s := range l.lab.Lesson {
 		if s.Typed == nil {
 			continue
@@ -109,7 +109,7 @@ func (l *linter) typedCommands(guide string) {
 			}
 		}
 		if count != 1 {
-			l.at(mark.Error, fmt.Sprintf("lesson[%d].typed.command", i),
+			l.at(diag.Error, fmt.Sprintf("lesson[%d].typed.command", i),
 				"%d commands of the step contain %q: quote a piece that exactly one has", count, s.Typed.Command)
 		}
 	}
@@ -117,16 +117,16 @@ func (l *linter) typedCommands(guide string) {
 
 // guideParts reports the parts that a guide lacks. words are those of its headings.
 func (l *linter) guideParts(guide string, words map[string]bool) {
-	sections := section.Split(guide)
+	sections := guidetext.Sections(guide)
 	hasLesson := l.lab != nil && len(l.lab.Lesson) > 0
 	for _, word := range GuideHeadings() {
-		kind := section.Kind(word)
-		isThere := slices.ContainsFunc(sections, func(s section.Section) bool { return s.Kind == kind })
-		isShown := !hasLesson || kind == section.Do || kind == section.Why
+		kind := guidetext.SectionKind(word)
+		isThere := slices.ContainsFunc(sections, func(s guidetext.Section) bool { return s.Kind == kind })
+		isShown := !hasLesson || kind == guidetext.Do || kind == guidetext.Why
 		if isShown && !isThere && !words[word] {
 			text := fmt.Sprintf("has no heading with the word %q: a guide explains what to predict, do and watch, "+
 				"and why; in another language, write these four headings with ## and in this order", word)
-			l.found = append(l.found, mark.Problem{File: l.file(labfile.Guide), Severity: mark.Error, Text: text})
+			l.found = append(l.found, diag.Problem{File: l.file(labfile.Guide), Severity: diag.Error, Text: text})
 		}
 	}
 }

@@ -15,13 +15,13 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/internal/namecheck"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/answerfile"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
-	"github.com/ddsctl/ddsctl/labs/internal/suggest"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/namecheck"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/spelling"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 )
@@ -49,7 +49,7 @@ type Variant struct {
 	// Services includes those of inactive profiles.
 	Services  map[string]format.ComposeService
 	Workloads []workload.Spec
-	Warnings  mark.Problems
+	Warnings  diag.Problems
 	// Read returns a file that a workload names.
 	Read func(name string) ([]byte, error)
 }
@@ -62,7 +62,7 @@ type Compilers struct {
 }
 
 // Check returns the problems of a lab and warnings about it. They are unsorted, and may repeat for each variant.
-func Check(ctx context.Context, folder Folder, compilers Compilers) mark.Problems {
+func Check(ctx context.Context, folder Folder, compilers Compilers) diag.Problems {
 	l := &linter{folder: folder, compilers: compilers}
 	l.format()
 	l.answers()
@@ -77,30 +77,30 @@ type linter struct {
 	compilers Compilers
 	lab       *format.Lab
 	uses      []namecheck.Use // in lab.yaml, and in the personal forms of its questions
-	found     mark.Problems
+	found     diag.Problems
 }
 
 func (l *linter) file(name string) string { return l.folder.ShownFile(name) }
 
 func (l *linter) warn(file, format string, args ...any) {
 	l.found = append(l.found,
-		mark.Problem{File: l.file(file), Severity: mark.Warning, Text: fmt.Sprintf(format, args...)})
+		diag.Problem{File: l.file(file), Severity: diag.Warning, Text: fmt.Sprintf(format, args...)})
 }
 
 // at adds a problem at a path of lab.yaml.
-func (l *linter) at(severity mark.Severity, path, format string, args ...any) {
+func (l *linter) at(severity diag.Severity, path, format string, args ...any) {
 	problem := l.lab.Problem(path, format, args...)
 	problem.Severity = severity
 	l.found = append(l.found, problem)
 }
 
 // problemsOf returns the problems in an error, or the error itself as a problem.
-func problemsOf(file string, err error) mark.Problems {
-	var problems mark.Problems
+func problemsOf(file string, err error) diag.Problems {
+	var problems diag.Problems
 	if errors.As(err, &problems) {
 		return problems
 	}
-	return mark.Problems{{File: file, Severity: mark.Error, Text: err.Error()}}
+	return diag.Problems{{File: file, Severity: diag.Error, Text: err.Error()}}
 }
 
 func (l *linter) format() {
@@ -116,7 +116,7 @@ func (l *linter) format() {
 	}
 	l.lab = lab
 	if chapter, ok := chapterOf(l.folder.Dir); ok && chapter != lab.Chapter {
-		l.at(mark.Error, "chapter", "the lab's folder belongs to chapter %d, not %d", chapter, lab.Chapter)
+		l.at(diag.Error, "chapter", "the lab's folder belongs to chapter %d, not %d", chapter, lab.Chapter)
 	}
 	readers := component.Readers()
 	commands := component.CommandReaders()
@@ -132,8 +132,8 @@ func (l *linter) format() {
 		}
 		if !slices.Contains(known, reader) {
 			slices.Sort(known)
-			l.at(mark.Error, path, "ddsctl cannot read statistics of %q; it supports %s%s", reader,
-				strings.Join(known, ", "), suggest.Meant(reader, known))
+			l.at(diag.Error, path, "ddsctl cannot read statistics of %q; it supports %s%s", reader,
+				strings.Join(known, ", "), spelling.DidYouMean(reader, known))
 		}
 	}
 	for i, e := range lab.Exercises {
@@ -172,24 +172,24 @@ func chapterOf(dir string) (int, bool) {
 
 func (l *linter) exercise(at string, e format.Exercise) {
 	if p := e.Predict; p != nil && !p.Answer.IsZero() && !p.Answer.Sealed() {
-		l.at(mark.Warning, at+".predict.answer",
+		l.at(diag.Warning, at+".predict.answer",
 			"the answer is in plain text; move it to an answers file, or hide it with `ddsctl lab seal`")
 	}
 	if !e.Explanation.IsZero() && !e.Explanation.Sealed() {
-		l.at(mark.Warning, at+".explanation",
+		l.at(diag.Warning, at+".explanation",
 			"the explanation is in plain text; move it to an answers file, or hide it with `ddsctl lab seal`")
 	}
 	if len(e.Hints) == 0 {
-		l.at(mark.Warning, at, "exercise %s has no hints", e.ID)
+		l.at(diag.Warning, at, "exercise %s has no hints", e.ID)
 	}
 	if e.Predict != nil && e.Predict.Number != nil {
 		l.number(at+".predict.number", *e.Predict.Number)
 	}
 	if p := e.Personal; p != nil && !p.Explanation.IsZero() && !p.Explanation.Sealed() {
-		l.at(mark.Warning, at+".personal.explanation",
+		l.at(diag.Warning, at+".personal.explanation",
 			"the explanation is in plain text; move it to an answers file, or hide it with `ddsctl lab seal`")
 	} else if p != nil && p.Explanation.IsZero() && !e.Explanation.IsZero() {
-		l.at(mark.Warning, at+".personal",
+		l.at(diag.Warning, at+".personal",
 			"the personal form of %s has no explanation of its own, and the common one may state other numbers", e.ID)
 	}
 	checks := func(at string, checks []format.Check) {
@@ -204,7 +204,7 @@ func (l *linter) exercise(at string, e format.Exercise) {
 		checks(at+".edit.checks", e.Edit.Checks)
 		for i, name := range e.Edit.Files {
 			if _, err := fs.Stat(l.folder.Files, name); err != nil {
-				l.at(mark.Error, fmt.Sprintf("%s.edit.files[%d]", at, i), "%s is not in the lab's folder", name)
+				l.at(diag.Error, fmt.Sprintf("%s.edit.files[%d]", at, i), "%s is not in the lab's folder", name)
 			}
 		}
 	}
@@ -232,6 +232,6 @@ func (l *linter) count(at, model, name string) {
 		return
 	}
 	if err := l.compilers.Count(model, name); err != nil {
-		l.at(mark.Error, at, "%s", err)
+		l.at(diag.Error, at, "%s", err)
 	}
 }

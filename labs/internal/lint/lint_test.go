@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
 )
 
 func TestLintWarnsOfKeysWithoutEffect(t *testing.T) {
@@ -20,7 +20,7 @@ func TestLintWarnsOfKeysWithoutEffect(t *testing.T) {
 	found, err := labs.Lint(t.Context(), dir, labs.LintOptions{})
 	require.NoError(t, err)
 	require.True(t, slices.ContainsFunc(found, func(f labs.Finding) bool {
-		return f.Line == 4 && f.Severity == mark.Warning &&
+		return f.Line == 4 && f.Severity == diag.Warning &&
 			f.Text == "deploy.endpoint_mode has no effect: only Swarm uses it"
 	}), found)
 }
@@ -36,6 +36,6 @@ func TestLintWarnsOfADiagramThatALessonWouldWrap(t *testing.T) {
 	require.NoError(t, err)
 	found = slices.DeleteFunc(found, func(f labs.Finding) bool { return filepath.Base(f.File) != "guide.md" })
 	require.Len(t, found, 1)
-	require.Equal(t, []any{6, mark.Warning}, []any{found[0].Line, found[0].Severity})
+	require.Equal(t, []any{6, diag.Warning}, []any{found[0].Line, found[0].Severity})
 	require.Contains(t, found[0].Text, "this diagram has 77 columns")
 }

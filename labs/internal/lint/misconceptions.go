@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/answerfile"
-	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
 // misconceptions reports the wrong answers that have no sentence. Outside the catalogue, it only warns, and only of
@@ -18,7 +18,7 @@ func (l *linter) misconceptions(answers answerfile.File) {
 	for i, e := range l.lab.Exercises {
 		at := fmt.Sprintf("exercises[%d]", i)
 		if !e.Misconceptions.IsZero() && !e.Misconceptions.Sealed() {
-			l.at(mark.Warning, at+".misconceptions",
+			l.at(diag.Warning, at+".misconceptions",
 				"the misconceptions are in plain text; move them to an answers file, "+
 					"or hide them with `ddsctl lab seal`")
 		}
@@ -35,7 +35,7 @@ func (l *linter) misconceptions(answers answerfile.File) {
 			problem = answers.Problem(e.ID, text, e.ID, strings.Join(missing, ", "))
 		}
 		if !ours {
-			problem.Severity = mark.Warning
+			problem.Severity = diag.Warning
 		}
 		l.found = append(l.found, problem)
 	}

@@ -4,10 +4,10 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/namecheck"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/namecheck"
 )
 
 // compile checks the syntax of all expectations and faults in a part of lab.yaml, and keeps their names for later.
@@ -27,9 +27,9 @@ func (l *linter) compile(at string, part any) {
 		case err == nil:
 			l.uses = append(l.uses, u)
 		case strings.HasSuffix(u.Path, ".during"): // released versions accept it
-			l.at(mark.Warning, u.Path, "%s", err)
+			l.at(diag.Warning, u.Path, "%s", err)
 		default:
-			l.at(mark.Error, u.Path, "%s", err)
+			l.at(diag.Error, u.Path, "%s", err)
 		}
 	}
 }
@@ -60,7 +60,7 @@ func (l *linter) names(variants []Variant) {
 
 	for _, m := range known.Check(l.uses...) {
 		if !m.Strict && !(afterTask.MatchString(m.Path) && known.IsReplica(m.Name)) {
-			l.at(mark.Warning, m.Path, "%s", m.Message)
+			l.at(diag.Warning, m.Path, "%s", m.Message)
 		}
 	}
 }

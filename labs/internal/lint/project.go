@@ -14,12 +14,12 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/images"
-	"github.com/ddsctl/ddsctl/internal/base/files/mounted"
 	"github.com/ddsctl/ddsctl/labs/compose"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
-	"github.com/ddsctl/ddsctl/labs/internal/suggest"
-	"github.com/ddsctl/ddsctl/labs/mark"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/spelling"
+	"github.com/ddsctl/ddsctl/runtime/mountpath"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
@@ -34,7 +34,7 @@ func (l *linter) project(ctx context.Context) {
 	for _, variant := range variants {
 		for _, name := range l.replaced(variant) {
 			if _, err := fs.Stat(l.folder.Files, name); err != nil && lent[name] == nil {
-				l.at(mark.Error, "variants."+variant, "%s is not in the lab's folder", name)
+				l.at(diag.Error, "variants."+variant, "%s is not in the lab's folder", name)
 			}
 		}
 		lab, err := l.folder.Open(ctx, l.lab, variant)
@@ -47,7 +47,7 @@ func (l *linter) project(ctx context.Context) {
 		opened = append(opened, lab)
 		if _, err := plan.Want(lab.Spec); err != nil {
 			l.found = append(l.found,
-				mark.Problem{File: l.file(compose.Names()[0]), Severity: mark.Error, Text: err.Error()})
+				diag.Problem{File: l.file(compose.Names()[0]), Severity: diag.Error, Text: err.Error()})
 		}
 		l.found = append(l.found, lab.Warnings...)
 		l.exposure(lab)
@@ -76,13 +76,13 @@ func (l *linter) exposure(lab Variant) {
 	text, err := labfile.ReadText(l.folder.Files, l.lab.Answers)
 	for _, key := range slices.Sorted(maps.Keys(lab.Spec.Contents)) {
 		if err == nil && len(text) > 0 && bytes.Equal(lab.Spec.Contents[key], text) {
-			l.at(mark.Warning, "answers", "a config or secret contains %s, so containers and exports show the answers",
+			l.at(diag.Warning, "answers", "a config or secret contains %s, so containers and exports show the answers",
 				l.lab.Answers)
 		}
 	}
 	for name, s := range lab.Project.Services {
-		for _, inside := range mounted.Paths(s, filepath.Join(l.folder.Dir, l.lab.Answers)) {
-			l.at(mark.Warning, "answers", "service %s can read %s through its mount at %s; mount a subfolder instead",
+		for _, inside := range mountpath.Paths(s, filepath.Join(l.folder.Dir, l.lab.Answers)) {
+			l.at(diag.Warning, "answers", "service %s can read %s through its mount at %s; mount a subfolder instead",
 				name, l.lab.Answers, inside)
 		}
 	}
@@ -104,7 +104,7 @@ func (l *linter) replaced(variant string) []string {
 func (l *linter) services(lab Variant) {
 	file := filepath.Base(first(lab.Project.ComposeFiles, compose.Names()[0]))
 	refuse := func(key, text string, args ...any) {
-		l.found = append(l.found, mark.Problem{File: l.file(file), Severity: mark.Error, Field: "services." + key,
+		l.found = append(l.found, diag.Problem{File: l.file(file), Severity: diag.Error, Field: "services." + key,
 			Text: fmt.Sprintf(text, args...)})
 	}
 
@@ -113,7 +113,7 @@ func (l *linter) services(lab Variant) {
 		s := lab.Project.Services[name]
 		if own, ok := images.Own(s.Image); ok && own != images.Node && !slices.Contains(images.Names(), own) {
 			refuse(name+".image", "service %s: there is no image %q; use one of %s%s", name, s.Image,
-				strings.Join(images.Names(), ", "), suggest.Meant(own, images.Names()))
+				strings.Join(images.Names(), ", "), spelling.DidYouMean(own, images.Names()))
 		}
 		for _, p := range s.Ports {
 			key := p.HostIP + ":" + p.Published + "/" + p.Protocol
@@ -162,10 +162,10 @@ func (l *linter) workload(lab Variant, index int, spec workload.Spec) {
 	at := fmt.Sprintf("workloads[%d]", index)
 	bound, err := spec.Bind(nil, lab.Read)
 	if err != nil && !errors.Is(err, workload.ErrUnset) {
-		l.at(mark.Error, at+".csv", "%s", err)
+		l.at(diag.Error, at+".csv", "%s", err)
 		return
 	}
 	for _, warning := range bound.Warnings() {
-		l.at(mark.Warning, at, "%s", warning)
+		l.at(diag.Warning, at, "%s", warning)
 	}
 }

@@ -5,10 +5,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/internal/answerfile"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // solutions tries the edits in the answers file in memory, in the order of `ddsctl lab test`.
@@ -30,7 +30,7 @@ func (l *linter) solutions(answers answerfile.File) {
 		}
 		if key, err := l.edit(solved, e.ID+".solution", *given.Model); err != nil {
 			problem := answers.Problem(key, "%s", err)
-			problem.Severity = mark.Warning // released versions accept such a lab
+			problem.Severity = diag.Warning // released versions accept such a lab
 			l.found = append(l.found, problem)
 		}
 	}

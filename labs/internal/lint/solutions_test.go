@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/internal/fixture"
-	"github.com/ddsctl/ddsctl/labs/mark"
 )
 
 // The lesson has another order than the exercises, and the second task edits what the first has written.
@@ -43,7 +43,7 @@ move: {wrong: [{about: hasty, fails: unnoticed, commands: [ls]}]}
 }
 
 func TestLintChecksSolutionsAndChecksOfTheWholeTime(t *testing.T) {
-	lint := func(changes ...string) (found mark.Problems) {
+	lint := func(changes ...string) (found diag.Problems) {
 		dir := t.TempDir()
 		for name, text := range mottoLab {
 			fixture.Write(t, dir, map[string]string{name: strings.NewReplacer(changes...).Replace(text)})
@@ -51,7 +51,7 @@ func TestLintChecksSolutionsAndChecksOfTheWholeTime(t *testing.T) {
 		all, err := labs.Lint(t.Context(), dir, labs.LintOptions{})
 		require.NoError(t, err)
 		for _, f := range all {
-			if f.Severity == mark.Error || strings.HasSuffix(f.File, "answers.yaml") {
+			if f.Severity == diag.Error || strings.HasSuffix(f.File, "answers.yaml") {
 				found = append(found, f)
 			}
 		}
@@ -81,7 +81,7 @@ func TestLintChecksSolutionsAndChecksOfTheWholeTime(t *testing.T) {
 
 func TestASolutionThatNamesAVariantHasItsFiles(t *testing.T) {
 	const variants = "variants: {quick: {files: {motto.txt: quick.txt}}, plain: {services: {web: {role: replica}}}}\n"
-	open := func(answers string) (*labs.Lab, mark.Problems) {
+	open := func(answers string) (*labs.Lab, diag.Problems) {
 		dir := t.TempDir()
 		fixture.Write(t, dir, mottoLab)
 		fixture.Write(t, dir, map[string]string{
@@ -93,7 +93,7 @@ func TestASolutionThatNamesAVariantHasItsFiles(t *testing.T) {
 		require.NoError(t, err)
 		found, err := labs.Lint(t.Context(), dir, labs.LintOptions{})
 		require.NoError(t, err)
-		return lab, slices.DeleteFunc(found, func(f mark.Problem) bool { return !strings.Contains(f.File, "answers") })
+		return lab, slices.DeleteFunc(found, func(f diag.Problem) bool { return !strings.Contains(f.File, "answers") })
 	}
 
 	lab, found := open(`first:

@@ -6,21 +6,19 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/excerpt"
-	"github.com/ddsctl/ddsctl/internal/base/text/section"
-	"github.com/ddsctl/ddsctl/internal/base/text/term"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/guidetext"
 	"github.com/ddsctl/ddsctl/labs/internal/labfile"
-	"github.com/ddsctl/ddsctl/labs/internal/suggest"
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/lib/spelling"
 )
 
 // terms reports the declared terms that a learner would never read.
 func (l *linter) terms(guide string) {
 	text := lessonText(guide, l.lab)
 	for i, name := range l.lab.Terms {
-		if !term.Uses(text, name) {
-			l.at(mark.Warning, fmt.Sprintf("terms[%d]", i),
+		if !guidetext.UsesTerm(text, name) {
+			l.at(diag.Warning, fmt.Sprintf("terms[%d]", i),
 				"the lesson never uses the term %q: define it in the introduction, in a step or under Why", name)
 		}
 	}
@@ -29,13 +27,13 @@ func (l *linter) terms(guide string) {
 // lessonText returns the parts of a guide that its lesson shows, and the texts of the exercises.
 func lessonText(guide string, lab *format.Lab) string {
 	var texts []string
-	for _, s := range section.Split(guide) {
-		if len(lab.Lesson) == 0 || s.Kind == section.Intro || s.Kind == section.Why || s.Kind == section.Code {
+	for _, s := range guidetext.Sections(guide) {
+		if len(lab.Lesson) == 0 || s.Kind == guidetext.Intro || s.Kind == guidetext.Why || s.Kind == guidetext.Code {
 			texts = append(texts, s.Text)
 		}
 	}
 
-	subsections := section.Subsections(guide)
+	subsections := guidetext.Subsections(guide)
 	for _, step := range lab.Lesson {
 		texts = append(texts, step.Show, subsections[step.Show])
 	}
@@ -47,19 +45,19 @@ func lessonText(guide string, lab *format.Lab) string {
 
 // code reports steps whose code is not in the guide, and excerpts that their files do not have.
 func (l *linter) code(guide string) {
-	headings := slices.Sorted(maps.Keys(section.Subsections(guide)))
+	headings := slices.Sorted(maps.Keys(guidetext.Subsections(guide)))
 	for i, step := range l.lab.Lesson {
 		if step.Code != "" && !slices.Contains(headings, step.Code) {
-			l.at(mark.Error, fmt.Sprintf("lesson[%d].code", i), "%s has no heading \"### %s\"%s",
-				labfile.Guide, step.Code, suggest.Meant(step.Code, headings))
+			l.at(diag.Error, fmt.Sprintf("lesson[%d].code", i), "%s has no heading \"### %s\"%s",
+				labfile.Guide, step.Code, spelling.DidYouMean(step.Code, headings))
 		}
 	}
 
 	read := func(name string) ([]byte, error) { return l.folder.Read(l.lab, name) }
-	for _, e := range excerpt.All(guide) {
+	for _, e := range guidetext.Excerpts(guide) {
 		if _, err := e.Read(read); err != nil && !e.OfImage() {
 			l.found = append(l.found,
-				mark.Problem{File: l.file(labfile.Guide), Line: e.Line, Severity: mark.Warning, Text: err.Error()})
+				diag.Problem{File: l.file(labfile.Guide), Line: e.Line, Severity: diag.Warning, Text: err.Error()})
 		}
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // Symbols returns the number of characters that can start a token, also inside text. The time and memory that a parser

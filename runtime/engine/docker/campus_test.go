@@ -10,9 +10,9 @@ import (
 	"github.com/moby/moby/api/pkg/authconfig"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/extension"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/extension"
 )
 
 func TestANodeAsksNoNameServerOutsideItsLab(t *testing.T) {

@@ -22,10 +22,9 @@ import (
 	"github.com/containerd/errdefs"
 	"github.com/moby/moby/client"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/restriction"
 )
 
 // Options select the engine.
@@ -164,7 +163,7 @@ func (c *Client) wrap(err error, format string, args ...any) error {
 	case lostTask.MatchString(err.Error()):
 		return hint.Wrap(fmt.Errorf("%s: %w: %w", tried, engine.ErrLost, err), "`ddsctl lab up` makes a new one")
 	case noController.MatchString(err.Error()):
-		return hint.Wrap(fmt.Errorf("%s: %w", tried, err), restriction.LimitsAdvice)
+		return hint.Wrap(fmt.Errorf("%s: %w", tried, err), diagnosis.LimitsAdvice)
 	case errdefs.IsNotFound(err):
 		return fmt.Errorf("%s: %w: %w", tried, engine.ErrNotFound, err)
 	case errdefs.IsConflict(err), podmanConflict(err):

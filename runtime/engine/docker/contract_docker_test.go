@@ -10,15 +10,15 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/enginetest"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/engine/contract"
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
+	"github.com/ddsctl/ddsctl/runtime/engine/internal/contract"
 )
 
 func client(t *testing.T) *docker.Client {
 	t.Helper()
-	if enginetest.Skipped() {
+	if ostest.SkipsEngine() {
 		t.Skip("needs a container engine")
 	}
 	c, err := docker.New(t.Context(), docker.Options{})

@@ -13,7 +13,7 @@ import (
 	"github.com/docker/cli/opts"
 	"github.com/moby/moby/client"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 

@@ -18,10 +18,10 @@ import (
 	"github.com/moby/moby/client"
 	"github.com/moby/moby/client/pkg/versions"
 
-	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/nesting"
 	"github.com/ddsctl/ddsctl/runtime/internal/scratch"
+	"github.com/ddsctl/ddsctl/runtime/mountpath"
+	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
 
 // A container's configs and secrets are copied into it, which is fastest. But the engine copies through mounts, so a
@@ -46,7 +46,7 @@ func outlives(m engine.Mount) bool { return m.Kind != engine.MountTmpfs && m.Sou
 // needsStaging reports whether the paths alone show that a container's files cannot be copied into it.
 func needsStaging(spec engine.ContainerSpec) bool {
 	return slices.ContainsFunc(spec.Files, func(f engine.File) bool {
-		isOver := func(m engine.Mount) bool { return outlives(m) && nesting.Contains(m.Target, f.Path) }
+		isOver := func(m engine.Mount) bool { return outlives(m) && mountpath.Contains(m.Target, f.Path) }
 		inReadOnlyRoot := spec.Service.ReadOnly && path.Dir(f.Path) == "/" // no volume can take that folder's place
 		return len(spec.VolumesFrom) > 0 || inReadOnlyRoot || slices.ContainsFunc(spec.Mounts, isOver)
 	})
@@ -65,7 +65,7 @@ func (c *Client) followLinks(ctx context.Context, id string, spec engine.Contain
 		}
 		for i, f := range files {
 			name := path.Join(links.resolve(ctx, path.Dir(f.Path)), path.Base(f.Path))
-			if target := links.resolve(ctx, m.Target); nesting.Contains(target, name) {
+			if target := links.resolve(ctx, m.Target); mountpath.Contains(target, name) {
 				files[i].Path = path.Join(m.Target, strings.TrimPrefix(name, target))
 			}
 		}
@@ -150,7 +150,7 @@ func (c *Client) createStaged(ctx context.Context, spec engine.ContainerSpec) (i
 		name := strconv.Itoa(i)
 		staged[i].Path = path.Join(fillingFolder, name)
 
-		over, _ := nesting.Innermost(spec.Mounts, f.Path)
+		over, _ := mountpath.Innermost(spec.Mounts, f.Path)
 		file := c.fileOfVolume(staging, name)
 		file.Target, file.ReadOnly = f.Path, over.ReadOnly || (over.Kind == "" && spec.Service.ReadOnly)
 

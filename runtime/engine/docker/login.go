@@ -14,8 +14,8 @@ import (
 	"github.com/moby/moby/api/types/registry"
 	"google.golang.org/grpc"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/diagnosis"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 

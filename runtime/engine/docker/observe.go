@@ -8,7 +8,7 @@ import (
 	oteltrace "go.opentelemetry.io/otel/trace"
 	"go.opentelemetry.io/otel/trace/noop"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/remote"
+	"github.com/ddsctl/ddsctl/lib/network"
 )
 
 // callReporter reports the SDK's requests to package remote. It is a provider of traces, because the SDK's hooks miss
@@ -31,7 +31,7 @@ type callTracer struct {
 func (t callTracer) Start(
 	ctx context.Context, name string, _ ...oteltrace.SpanStartOption,
 ) (context.Context, oteltrace.Span) {
-	return ctx, &callSpan{done: remote.Begin(ctx, t.peer, name)}
+	return ctx, &callSpan{done: network.BeginCall(ctx, t.peer, name)}
 }
 
 type callSpan struct {

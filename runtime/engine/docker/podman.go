@@ -10,8 +10,8 @@ import (
 	"github.com/moby/moby/api/types/system"
 	"github.com/moby/moby/client"
 
-	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
 
 // isPodman reports whether the engine is Podman, whatever its socket is called. It remembers the answer.

@@ -7,9 +7,9 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/images"
-	"github.com/ddsctl/ddsctl/internal/base/extension"
-	"github.com/ddsctl/ddsctl/internal/base/system/proxyenv"
+	"github.com/ddsctl/ddsctl/lib/network"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/extension"
 )
 
 // proxies returns the variables for the proxies in the configuration of Docker's client.
@@ -26,7 +26,7 @@ func (c *Client) containerProxies(spec engine.ContainerSpec) []string {
 	}
 	all := c.proxies()
 	if nodes := extension.PrivateNames(spec.Service); len(nodes) > 0 && len(all) > 0 {
-		list := proxyenv.Exempt(all.ToMapping()["no_proxy"]+",127.0.0.1,localhost", nodes...)
+		list := network.ExemptFromProxy(all.ToMapping()["no_proxy"]+",127.0.0.1,localhost", nodes...)
 		all["no_proxy"], all["NO_PROXY"] = &list, &list
 	}
 	maps.DeleteFunc(all, func(name string, _ *string) bool { _, set := spec.Service.Environment[name]; return set })

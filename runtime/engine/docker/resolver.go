@@ -6,8 +6,8 @@ import (
 
 	"github.com/moby/moby/api/types/container"
 
-	"github.com/ddsctl/ddsctl/internal/base/extension"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/extension"
 )
 
 // resolverOf returns the DNS options and the search domains of a container.

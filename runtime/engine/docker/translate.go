@@ -17,10 +17,10 @@ import (
 	"github.com/moby/moby/client"
 	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
 
-	"github.com/ddsctl/ddsctl/internal/base/extension"
-	"github.com/ddsctl/ddsctl/internal/userdata"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/nesting"
+	"github.com/ddsctl/ddsctl/runtime/extension"
+	"github.com/ddsctl/ddsctl/runtime/mountpath"
+	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
 
 // createOptions translates a container into the request that creates it. The second result are the networks to connect afterwards: before
@@ -343,7 +343,7 @@ func fileFolders(spec engine.ContainerSpec) []string {
 	var folders []string
 	for _, f := range spec.Files {
 		dir := path.Dir(f.Path)
-		over, _ := nesting.Innermost(spec.Mounts, dir)
+		over, _ := mountpath.Innermost(spec.Mounts, dir)
 		needed := over.Kind == engine.MountTmpfs || spec.Service.ReadOnly && over.Kind != engine.MountVolume
 		if needed && !slices.Contains(folders, dir) {
 			folders = append(folders, dir)

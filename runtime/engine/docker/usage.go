@@ -13,7 +13,7 @@ import (
 	"github.com/moby/moby/client"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/mountopt"
+	"github.com/ddsctl/ddsctl/runtime/mountpath"
 )
 
 // Usage returns the resources that a container uses now. It costs the engine some milliseconds; reading the cgroups directly is cheaper.
@@ -81,7 +81,7 @@ func (c *Client) Detail(ctx context.Context, id string) (engine.Detail, error) {
 		d.PidMode = string(host.PidMode)
 	}
 	for target, options := range host.Tmpfs {
-		d.Mounts = append(d.Mounts, engine.BoundedMount{Mount: engine.Mount{Kind: engine.MountTmpfs, Target: target}, Bound: mountopt.Size(options)})
+		d.Mounts = append(d.Mounts, engine.BoundedMount{Mount: engine.Mount{Kind: engine.MountTmpfs, Target: target}, Bound: mountpath.SizeOption(options)})
 	}
 	for _, m := range host.Mounts {
 		if m.Type == "tmpfs" {
@@ -104,7 +104,7 @@ func (c *Client) Detail(ctx context.Context, id string) (engine.Detail, error) {
 				return d, c.wrap(err, "inspect volume %s", m.Name)
 			}
 			if v := volume.Volume; v.Driver == "local" && v.Options["type"] == "tmpfs" {
-				bounded.Bound = mountopt.Size(v.Options["o"])
+				bounded.Bound = mountpath.SizeOption(v.Options["o"])
 			}
 		case "bind":
 			bounded.Source = m.Source

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/engine/contract"
 	"github.com/ddsctl/ddsctl/runtime/engine/fake"
+	"github.com/ddsctl/ddsctl/runtime/engine/internal/contract"
 )
 
 func TestTheFakeKeepsTheContract(t *testing.T) {

@@ -16,8 +16,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/remote"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/network"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -88,7 +88,7 @@ func (c *Client) open(ctx context.Context, path string, query url.Values) (io.Re
 
 // begin reports a call to package remote. It leaves out the cluster's messages, because they can quote an object.
 func (c *Client) begin(ctx context.Context, method, path string) (done func(error)) {
-	report := remote.Begin(ctx, "the cluster at "+c.base.Host, method+" "+path)
+	report := network.BeginCall(ctx, "the cluster at "+c.base.Host, method+" "+path)
 	return func(err error) {
 		refused, responded := errors.AsType[*apierrors.StatusError](err)
 		switch {

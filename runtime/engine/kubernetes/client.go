@@ -32,9 +32,8 @@ import (
 	utilnet "k8s.io/apimachinery/pkg/util/net"
 	"k8s.io/client-go/rest"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/engine/kubernetes/internal/access"
 	"github.com/ddsctl/ddsctl/runtime/kube"
 )
 
@@ -90,7 +89,7 @@ const ownPod = "in this Pod"
 
 // configure prepares the requests to the cluster of a context.
 func (c *Client) configure(context string) (err error) {
-	if c.config, c.context, err = access.Load(context); err != nil {
+	if c.config, c.context, err = loadKubeconfig(context); err != nil {
 		return err
 	}
 	c.context = cmp.Or(c.context, ownPod)
@@ -117,7 +116,7 @@ func (c *Client) Close() error {
 func (c *Client) Context() string { return c.context }
 
 // Minikube returns the name of the cluster's minikube profile, or "" if minikube did not create the cluster.
-func (c *Client) Minikube() string { return access.Minikube(c.context) }
+func (c *Client) Minikube() string { return Minikube(c.context) }
 
 // Address returns the address of the cluster's API.
 func (c *Client) Address() string { return c.base.String() }

@@ -20,7 +20,7 @@ import (
 	upgrade "k8s.io/client-go/transport/websocket"
 	"k8s.io/streaming/pkg/httpstream"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 

@@ -10,9 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/engine/kubernetes/internal/access"
 )
 
 // ErrNotLocal means that the current context leads to a cluster that is not known to run on this computer. The current
@@ -52,7 +51,7 @@ func (c *Client) isOwnHost(host string) bool {
 	}
 
 	interfaces, _ := net.InterfaceAddrs() // without them, only loopback counts
-	guest := access.IsGuest(c.context)
+	guest := IsGuest(c.context)
 	return !slices.ContainsFunc(addresses, func(a netip.Addr) bool { return !isOwnAddress(a, interfaces, guest) })
 }
 

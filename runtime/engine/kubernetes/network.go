@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"net/http"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/mountopt"
 	"github.com/ddsctl/ddsctl/runtime/kube"
+	"github.com/ddsctl/ddsctl/runtime/mountpath"
 )
 
 // CreateNetwork creates a network: a policy that only lets its members connect to each other.
@@ -84,7 +84,7 @@ func (c *Client) CreateVolume(ctx context.Context, spec engine.VolumeSpec) (engi
 	}
 	claim := kube.PersistentVolumeClaim{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "PersistentVolumeClaim"}, ObjectMeta: meta(project, spec.Name, spec.Labels),
 		Spec: kube.PersistentVolumeClaimSpec{AccessModes: []string{kube.ReadWriteOnce},
-			Resources: kube.VolumeResourceRequirements{Requests: kube.ResourceList{kube.ResourceStorage: kube.Bytes(cmp.Or(mountopt.Size(spec.Config.DriverOpts["o"]), claimSize))}}}}
+			Resources: kube.VolumeResourceRequirements{Requests: kube.ResourceList{kube.ResourceStorage: kube.Bytes(cmp.Or(mountpath.SizeOption(spec.Config.DriverOpts["o"]), claimSize))}}}}
 	err = c.call(ctx, http.MethodPost, core(namespace, "persistentvolumeclaims"), nil, claim, &claim)
 	if errors.Is(err, engine.ErrConflict) { // as with Docker, an existing one is used
 		err = c.call(ctx, http.MethodGet, core(namespace, "persistentvolumeclaims", claim.Name), nil, nil, &claim)

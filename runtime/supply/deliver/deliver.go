@@ -20,7 +20,7 @@ import (
 
 	"github.com/distribution/reference"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
 // Cluster is what is known about a cluster.

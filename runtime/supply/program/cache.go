@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -96,7 +96,7 @@ func (f Finder) keep(ctx context.Context, self Self, arch string, m maker, say f
 		return Program{}, err
 	}
 	path := filepath.Join(f.folder(), prefix+sum)
-	if err := wholefile.Write(path, 0o755, func(w io.Writer) error {
+	if err := atomicfile.Write(path, 0o755, func(w io.Writer) error {
 		file, err := os.Open(made)
 		if err != nil {
 			return err

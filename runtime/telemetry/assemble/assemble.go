@@ -18,7 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/helper"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -70,7 +70,7 @@ type Inputs struct {
 	Waited   float64              // the Snapshot's
 	Counters *wire.Counters
 	// Requests contains the reports since the previous inputs, by stream. A stream that is being read has an entry.
-	Requests map[string][]requests.Report
+	Requests map[string][]linkreport.Report
 	Records  []wire.Record // the journal of faults; nil if it cannot be read
 	States   []wire.State
 	Traffic  []telemetry.Traffic

@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/property"
+	"github.com/ddsctl/ddsctl/lib/property"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -382,7 +382,7 @@ func TestALinkThatWasCountedUnderOutdatedNamesDisappears(t *testing.T) {
 	swapped := state()
 	swapped.Containers[2].Addresses, swapped.Containers[3].Addresses = swapped.Containers[3].Addresses, swapped.Containers[2].Addresses
 	s := a.Next(Inputs{Time: at(1), State: swapped, Counters: counted(1, begin, carried(toProxy, 200, 200)),
-		Requests: map[string][]requests.Report{"": {{Period: tick, Links: []requests.Link{{Link: reversed, Connections: 1}}}}}})
+		Requests: map[string][]linkreport.Report{"": {{Period: tick, Links: []linkreport.Link{{Link: reversed, Connections: 1}}}}}})
 	require.Len(t, s.Links, 1)
 	require.Equal(t, "client", s.Links[0].From)
 }

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/runtime/crashlog"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/exitlog"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -34,7 +34,7 @@ var lives = map[string]struct{ severity, words string }{
 	"destroy": {info, "removed"},
 	"update":  {info, "has new resource limits"},
 
-	exitlog.ActionNoTasks: {failure, atTaskLimit},
+	crashlog.ActionNoTasks: {failure, atTaskLimit},
 }
 
 const atTaskLimit = "has reached its limit of processes and threads (pids_limit)"

@@ -6,17 +6,17 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
 func TestEachOperationHasItsOwnLatency(t *testing.T) {
-	page := requests.Operation{Ended: 2}
+	page := linkreport.Operation{Ended: 2}
 	page.Time(time.Millisecond)
 	page.Time(4 * time.Millisecond)
-	reports := map[string][]requests.Report{"": {{Period: time.Second, Links: []requests.Link{{
+	reports := map[string][]linkreport.Report{"": {{Period: time.Second, Links: []linkreport.Link{{
 		Link: toProxy, Protocol: "http", Counts: telemetry.Counts{Sent: 3, Ended: 3},
-		Operations: map[string]requests.Operation{"GET /": page, "GET /events": {Ended: 1}},
+		Operations: map[string]linkreport.Operation{"GET /": page, "GET /events": {Ended: 1}},
 	}}}}}
 	s := New(About{}, time.Second).Next(Inputs{State: state(), Requests: reports})
 	want := []telemetry.Operation{{Name: "GET /", Rate: 2, Typical: 0.002}, {Name: "GET /events", Rate: 1}}

@@ -8,27 +8,27 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/due"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/due"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 // reported returns the requests to the proxy after a report about the nth second.
-func reported(a *Assembler, n int, l requests.Link) *telemetry.Requests {
+func reported(a *Assembler, n int, l linkreport.Link) *telemetry.Requests {
 	l.Link = toProxy
-	report := requests.Report{Time: at(2 * n), Period: time.Second, Links: []requests.Link{l}}
-	return a.Next(Inputs{State: state(), Requests: map[string][]requests.Report{"": {report}}}).Links[0].Requests
+	report := linkreport.Report{Time: at(2 * n), Period: time.Second, Links: []linkreport.Link{l}}
+	return a.Next(Inputs{State: state(), Requests: map[string][]linkreport.Report{"": {report}}}).Links[0].Requests
 }
 
 func TestTheCountsOfAReportBecomeRatesAndFractions(t *testing.T) {
 	a := New(About{}, time.Second)
-	link := requests.Link{
+	link := linkreport.Link{
 		Protocol: "http", Counts: telemetry.Counts{Sent: 1000, Ended: 800, Failed: 200, Unanswered: 50},
 		Waiting: 7, LongestWait: 0.3, Connections: 4, Opened: 3, Resets: 2,
 		Statuses:   map[string]uint64{"200": 600, "503": 150, "404": 0},
-		Operations: map[string]requests.Operation{"GET /": {Ended: 300}, "POST /": {Ended: 500, Failed: 200}},
+		Operations: map[string]linkreport.Operation{"GET /": {Ended: 300}, "POST /": {Ended: 500, Failed: 200}},
 	}
 	reported(a, 1, link)
 	r := reported(a, 2, link)
@@ -45,17 +45,17 @@ func TestTheCountsOfAReportBecomeRatesAndFractions(t *testing.T) {
 func TestALinkKeepsItsProtocolUntilOtherTrafficIsSeen(t *testing.T) {
 	const unknown = telemetry.ProtocolUnknown
 	for name, c := range map[string]struct {
-		next requests.Link
+		next linkreport.Link
 		want string
 	}{
-		"idle":             {requests.Link{}, "http"},
-		"refused":          {requests.Link{Protocol: unknown, Opened: 1}, "http"},
-		"another protocol": {requests.Link{Protocol: "redis"}, "redis"},
-		"unread requests":  {requests.Link{Protocol: unknown, Counts: telemetry.Counts{Ended: 1}}, unknown},
-		"unread messages":  {requests.Link{Protocol: unknown, Uncounted: true, LongestWait: 1}, unknown},
+		"idle":             {linkreport.Link{}, "http"},
+		"refused":          {linkreport.Link{Protocol: unknown, Opened: 1}, "http"},
+		"another protocol": {linkreport.Link{Protocol: "redis"}, "redis"},
+		"unread requests":  {linkreport.Link{Protocol: unknown, Counts: telemetry.Counts{Ended: 1}}, unknown},
+		"unread messages":  {linkreport.Link{Protocol: unknown, Uncounted: true, LongestWait: 1}, unknown},
 	} {
 		a := New(About{}, time.Second)
-		reported(a, 1, requests.Link{Protocol: "http"})
+		reported(a, 1, linkreport.Link{Protocol: "http"})
 		r := reported(a, 2, c.next)
 		require.NotNil(t, r, name)
 		assert.Equal(t, c.want, r.Protocol, name)
@@ -68,31 +68,31 @@ func TestTheTimesOfRequestsContinueFromOneSnapshotToTheNext(t *testing.T) {
 		return []due.Group{{First: origin + first, Last: origin + last, Count: 2}}
 	}
 	ms, two := begin.UnixMilli(), telemetry.Counts{Ended: 2}
-	r := reported(a, 1, requests.Link{
+	r := reported(a, 1, linkreport.Link{
 		Counts: two, Ended: group(ms, 100, 200), Timed: group(ms, 110, 190), Open: group(ms, 800, 900),
 	})
 	assert.Equal(t, &due.Report{
 		Start: begin, To: 1000, Ended: group(0, 100, 200), Timed: group(0, 110, 190), Open: group(0, 800, 900),
 	}, r.Due)
-	r = reported(a, 2, requests.Link{Counts: two, Ended: group(ms, 800, 900)})
+	r = reported(a, 2, linkreport.Link{Counts: two, Ended: group(ms, 800, 900)})
 	assert.Equal(t, &due.Report{Start: begin, From: 1000, To: 2000, Ended: group(0, 800, 900)}, r.Due)
 
-	assert.NotNil(t, reported(a, 3, requests.Link{}).Due, "an idle link")
-	assert.NotNil(t, reported(a, 4, requests.Link{Counts: two, Sampled: 0.5}).Due, "they were not in the sample")
-	assert.Nil(t, reported(a, 5, requests.Link{Counts: two}).Due, "an older wire reports no times")
-	assert.Nil(t, reported(a, 6, requests.Link{}).Due, "it is still the older wire")
+	assert.NotNil(t, reported(a, 3, linkreport.Link{}).Due, "an idle link")
+	assert.NotNil(t, reported(a, 4, linkreport.Link{Counts: two, Sampled: 0.5}).Due, "they were not in the sample")
+	assert.Nil(t, reported(a, 5, linkreport.Link{Counts: two}).Due, "an older wire reports no times")
+	assert.Nil(t, reported(a, 6, linkreport.Link{}).Due, "it is still the older wire")
 }
 
 func TestRequestsCountOnceAndOnlyWhileTheyAreRead(t *testing.T) {
 	a := New(About{}, time.Second)
-	report := func(sent uint64, links ...wire.Link) []requests.Report {
-		r := requests.Report{Period: time.Second, Omitted: sent}
+	report := func(sent uint64, links ...wire.Link) []linkreport.Report {
+		r := linkreport.Report{Period: time.Second, Omitted: sent}
 		for _, l := range links {
-			r.Links = append(r.Links, requests.Link{Link: l, Counts: telemetry.Counts{Sent: sent}})
+			r.Links = append(r.Links, linkreport.Link{Link: l, Counts: telemetry.Counts{Sent: sent}})
 		}
-		return []requests.Report{r}
+		return []linkreport.Report{r}
 	}
-	s := a.Next(Inputs{State: state(), Requests: map[string][]requests.Report{
+	s := a.Next(Inputs{State: state(), Requests: map[string][]linkreport.Report{
 		"a": report(5, toProxy, wire.Link{From: "client", To: "removed"}, wire.Link{From: "removed", To: "client"}),
 		"b": report(7, toProxy, wire.Link{From: wire.Host, To: "twemproxy"}),
 	}})
@@ -101,19 +101,19 @@ func TestRequestsCountOnceAndOnlyWhileTheyAreRead(t *testing.T) {
 	assert.EqualValues(t, 7, s.Links[1].Requests.Total)
 	assert.EqualValues(t, 12, s.ExchangesOmitted)
 
-	s = a.Next(Inputs{State: state(), Requests: map[string][]requests.Report{"b": nil}})
+	s = a.Next(Inputs{State: state(), Requests: map[string][]linkreport.Report{"b": nil}})
 	require.Len(t, s.Links, 1)
 	assert.Equal(t, wire.Host, s.Links[0].From)
 }
 
 func TestATopicKeepsItsRolesAndItsLagWhileItIsQuiet(t *testing.T) {
 	a := New(About{}, time.Second)
-	next := func(n, connections int, topics map[string]requests.Topic) telemetry.Topic {
-		return reported(a, n, requests.Link{Protocol: "kafka", Connections: connections, Topics: topics}).Topics[0]
+	next := func(n, connections int, topics map[string]linkreport.Topic) telemetry.Topic {
+		return reported(a, n, linkreport.Link{Protocol: "kafka", Connections: connections, Topics: topics}).Topics[0]
 	}
-	first := next(1, 1, map[string]requests.Topic{"orders": {Publishes: true, Subscribes: true, Lag: new(int64(9))}})
+	first := next(1, 1, map[string]linkreport.Topic{"orders": {Publishes: true, Subscribes: true, Lag: new(int64(9))}})
 	assert.Equal(t, telemetry.Topic{Name: "orders", Published: new(0.0), Received: new(0.0), Lag: new(int64(9))}, first)
-	assert.Equal(t, first, next(2, 0, map[string]requests.Topic{"orders": {}}))
+	assert.Equal(t, first, next(2, 0, map[string]linkreport.Topic{"orders": {}}))
 	assert.Equal(t, first, next(3, 1, nil))
 	assert.Nil(t, next(4, 0, nil).Lag, "nothing measures it without a connection")
 }

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/due"
-	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/due"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/internal/steady"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
@@ -36,8 +36,8 @@ const (
 type readLink struct {
 	stream string
 	window steady.Window
-	now    requests.Link // the last report
-	topics map[string]requests.Topic
+	now    linkreport.Link // the last report
+	topics map[string]linkreport.Topic
 	total  uint64
 	latest telemetry.Counts // since the previous Snapshot
 	due    due.Report       // likewise
@@ -48,7 +48,7 @@ type readLink struct {
 }
 
 // read adds the reports of all streams to the links, and their Exchanges to the Snapshot.
-func (a *Assembler) read(streams map[string][]requests.Report, s *telemetry.Snapshot) {
+func (a *Assembler) read(streams map[string][]linkreport.Report, s *telemetry.Snapshot) {
 	for key, l := range a.requests {
 		if _, open := streams[l.stream]; !open {
 			delete(a.requests, key)
@@ -62,7 +62,7 @@ func (a *Assembler) read(streams map[string][]requests.Report, s *telemetry.Snap
 			s.ExchangesOmitted += report.Omitted
 		}
 	}
-	requests.SortByEnd(s.Exchanges)
+	linkreport.SortByEnd(s.Exchanges)
 	if slices.ContainsFunc(s.Events, func(e telemetry.Event) bool { return e.Kind == kindFault }) {
 		for _, l := range a.requests {
 			l.window.Announce(0)
@@ -71,12 +71,12 @@ func (a *Assembler) read(streams map[string][]requests.Report, s *telemetry.Snap
 }
 
 // report adds one interval to each link of a stream. If several streams report a link, only the first one counts.
-func (a *Assembler) report(stream string, r requests.Report) {
-	reported := make(map[wire.Link]requests.Link, len(r.Links))
+func (a *Assembler) report(stream string, r linkreport.Report) {
+	reported := make(map[wire.Link]linkreport.Link, len(r.Links))
 	for _, l := range r.Links {
 		reported[l.Link] = l
 		if a.requests[l.Link] == nil {
-			a.requests[l.Link] = &readLink{stream: stream, topics: map[string]requests.Topic{},
+			a.requests[l.Link] = &readLink{stream: stream, topics: map[string]linkreport.Topic{},
 				origin: r.Time.Add(-r.Period).Truncate(time.Millisecond)}
 		}
 	}
@@ -91,7 +91,7 @@ func (a *Assembler) report(stream string, r requests.Report) {
 }
 
 // addDue adds the requests of a link by the time at which they were sent.
-func (l *readLink) addDue(link requests.Link, r requests.Report) {
+func (l *readLink) addDue(link linkreport.Link, r linkreport.Report) {
 	sinceOrigin := func(all, groups []due.Group) []due.Group {
 		for _, g := range groups {
 			g.First -= l.origin.UnixMilli()
@@ -106,15 +106,15 @@ func (l *readLink) addDue(link requests.Link, r requests.Report) {
 		Open: sinceOrigin(nil, link.Open)}
 }
 
-func (l *readLink) add(r requests.Link) {
+func (l *readLink) add(r linkreport.Link) {
 	c := r.Counts
 	unnamed := r.Protocol == "" || r.Protocol == telemetry.ProtocolUnknown && c.Ended == 0 && !r.Uncounted
 	if l.now.Protocol != "" && unnamed {
 		r.Protocol = l.now.Protocol // an idle link, or one that refuses connections, keeps its protocol
 	}
-	l.uncounted = opaque.Is(r.Protocol) && c.Ended == 0 && (l.uncounted || r.Uncounted)
+	l.uncounted = reqkind.IsOpaque(r.Protocol) && c.Ended == 0 && (l.uncounted || r.Uncounted)
 	l.now, l.total = r, l.total+c.Sent
-	l.latest = requests.Sum(l.latest, c)
+	l.latest = linkreport.Sum(l.latest, c)
 
 	slot := steady.Slot{Period: c.Period, Requests: float64(c.Sent), Ended: float64(c.Ended), Failed: float64(c.Failed),
 		Counts: map[steady.Key]float64{}}
@@ -141,7 +141,7 @@ func (l *readLink) add(r requests.Link) {
 		count(countPublished, name, t.Published)
 		count(countReceived, name, t.Received)
 		known := l.topics[name]
-		l.topics[name] = requests.Topic{Publishes: t.Publishes || known.Publishes, Subscribes: t.Subscribes || known.Subscribes,
+		l.topics[name] = linkreport.Topic{Publishes: t.Publishes || known.Publishes, Subscribes: t.Subscribes || known.Subscribes,
 			Lag: cmp.Or(t.Lag, known.Lag)}
 	}
 	if r.Connections == 0 && len(r.Topics) == 0 {
@@ -178,7 +178,7 @@ func (l *readLink) take(names topicNames) *telemetry.Requests {
 		return nil
 	}
 	// A reply that cannot be read may be an error, so a share of 0 would not be measured.
-	if sum.Ended > 0 && (!opaque.Is(r.Protocol) || sum.Failed > 0) {
+	if sum.Ended > 0 && (!reqkind.IsOpaque(r.Protocol) || sum.Failed > 0) {
 		r.ErrorRate = new(sum.Failed / sum.Ended)
 	}
 	for name, ended := range sum.Rates(countOperation) {

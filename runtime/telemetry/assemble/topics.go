@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/internal/steady"
@@ -109,7 +109,7 @@ func lagsOf(offsets []component.Offset) map[string]float64 {
 }
 
 // named returns a copy of a report with names in place of the IDs.
-func (n topicNames) named(r requests.Report) requests.Report {
+func (n topicNames) named(r linkreport.Report) linkreport.Report {
 	if len(n) == 0 {
 		return r
 	}
@@ -118,7 +118,7 @@ func (n topicNames) named(r requests.Report) requests.Report {
 		r.Exchanges[i].Operation = n.operation(e.Operation)
 	}
 	for i, l := range r.Links {
-		operations, topics := map[string]requests.Operation{}, map[string]requests.Topic{}
+		operations, topics := map[string]linkreport.Operation{}, map[string]linkreport.Topic{}
 		for name, o := range l.Operations {
 			name = n.operation(name)
 			operations[name] = operations[name].Plus(o)
@@ -126,7 +126,7 @@ func (n topicNames) named(r requests.Report) requests.Report {
 		for name, t := range l.Topics {
 			name = cmp.Or(n[name], name)
 			sum := topics[name]
-			topics[name] = requests.Topic{Publishes: sum.Publishes || t.Publishes, Subscribes: sum.Subscribes || t.Subscribes,
+			topics[name] = linkreport.Topic{Publishes: sum.Publishes || t.Publishes, Subscribes: sum.Subscribes || t.Subscribes,
 				Published: sum.Published + t.Published, Received: sum.Received + t.Received, Lag: cmp.Or(sum.Lag, t.Lag)}
 		}
 		r.Links[i].Operations, r.Links[i].Topics = operations, topics

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 )
@@ -15,15 +15,15 @@ import (
 func TestTopicsKeepTheNamesThatABrokerHasReported(t *testing.T) {
 	a := New(About{}, time.Second)
 	a.Next(Inputs{Readings: map[string]Reading{"broker": {Reading: component.Reading{Topics: map[string]string{"AQID": "orders"}}}}})
-	report := requests.Report{Exchanges: []telemetry.Exchange{{Operation: "Fetch AQID"}}, Links: []requests.Link{{
-		Operations: map[string]requests.Operation{"Fetch AQID": {Ended: 2}},
-		Topics:     map[string]requests.Topic{"AQID": {Subscribes: true, Received: 3}, "orders": {Publishes: true, Published: 4}},
+	report := linkreport.Report{Exchanges: []telemetry.Exchange{{Operation: "Fetch AQID"}}, Links: []linkreport.Link{{
+		Operations: map[string]linkreport.Operation{"Fetch AQID": {Ended: 2}},
+		Topics:     map[string]linkreport.Topic{"AQID": {Subscribes: true, Received: 3}, "orders": {Publishes: true, Published: 4}},
 	}}}
-	s := a.Next(Inputs{Requests: map[string][]requests.Report{"wire": {report}}})
+	s := a.Next(Inputs{Requests: map[string][]linkreport.Report{"wire": {report}}})
 	require.Equal(t, "Fetch orders", s.Exchanges[0].Operation)
 	link := a.topics.named(report).Links[0]
-	require.Equal(t, map[string]requests.Operation{"Fetch orders": {Ended: 2}}, link.Operations)
-	require.Equal(t, map[string]requests.Topic{"orders": {Publishes: true, Subscribes: true, Published: 4, Received: 3}}, link.Topics)
+	require.Equal(t, map[string]linkreport.Operation{"Fetch orders": {Ended: 2}}, link.Operations)
+	require.Equal(t, map[string]linkreport.Topic{"orders": {Publishes: true, Subscribes: true, Published: 4, Received: 3}}, link.Topics)
 }
 
 func TestTheLagOfATopicIsThatOfItsSlowestGroupOnAllBrokers(t *testing.T) {
@@ -49,10 +49,10 @@ func TestTheLagOfATopicIsThatOfItsSlowestGroupOnAllBrokers(t *testing.T) {
 }
 
 func TestWhatWasCountedBeforeATopicHadANameBelongsToIt(t *testing.T) {
-	reports := map[string][]requests.Report{"": {{Period: time.Second, Links: []requests.Link{{
+	reports := map[string][]linkreport.Report{"": {{Period: time.Second, Links: []linkreport.Link{{
 		Link: toProxy, Protocol: "kafka", Counts: telemetry.Counts{Sent: 5, Ended: 5},
-		Operations: map[string]requests.Operation{"Produce AQID": {Ended: 5}},
-		Topics:     map[string]requests.Topic{"AQID": {Publishes: true, Published: 10}},
+		Operations: map[string]linkreport.Operation{"Produce AQID": {Ended: 5}},
+		Topics:     map[string]linkreport.Topic{"AQID": {Publishes: true, Published: 10}},
 	}}}}}
 	a := New(About{}, time.Second)
 	a.Next(Inputs{State: state(), Requests: reports})

@@ -9,10 +9,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/due"
 	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/collect"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/due"
 )
 
 // reportsSeen returns the numbers of the reports in ten Snapshots. Report n arrives at n*500ms + lateBy(n). It also

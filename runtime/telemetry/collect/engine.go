@@ -6,9 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/crashlog"
+	"github.com/ddsctl/ddsctl/runtime/crashlog"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/exitlog"
 )
 
 // looks are the delays, each after the previous one, at which the state is read after an event. The first one combines
@@ -108,16 +107,16 @@ func (c *collector) explainExit(ctx context.Context, exit engine.Event) {
 		logWithin = time.Second
 		lastWords = 10 * time.Second // older lines may be from an earlier run
 	)
-	logs, canRead := c.engine.(exitlog.Engine)
-	crashed := exit.Action == "die" && exitlog.Crashed(exit.ExitCode)
+	logs, canRead := c.engine.(crashlog.Engine)
+	crashed := exit.Action == "die" && crashlog.Crashed(exit.ExitCode)
 	if !canRead || !crashed {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, logWithin)
 	defer cancel()
-	lines := exitlog.Read(ctx, logs, exit.ID, exit.Time.Add(-lastWords), lastLines, nil)
+	lines := crashlog.ReadExit(ctx, logs, exit.ID, exit.Time.Add(-lastWords), lastLines, nil)
 	if crashlog.LacksTasks(strings.Join(lines, "\n")) {
-		exit.Action = exitlog.ActionNoTasks
+		exit.Action = crashlog.ActionNoTasks
 		c.take(exit)
 	}
 }

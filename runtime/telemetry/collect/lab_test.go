@@ -14,7 +14,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/probe"
@@ -261,7 +261,7 @@ func (l *lab) wire() control.Handlers {
 		}),
 	}
 	if l.requests != nil {
-		handlers[requests.Method] = *l.requests
+		handlers[linkreport.Method] = *l.requests
 	}
 	return handlers
 }

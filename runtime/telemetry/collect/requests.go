@@ -8,17 +8,17 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/control"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/probe"
 )
 
 // A requestStream contains what one helper has reported about requests.
 type requestStream struct {
-	reports []requests.Report // since the previous Snapshot
-	at      time.Time         // of the last report; zero before the first one
-	sampled float64           // the smallest share of the connections that is read on a link, or 0 for all
-	lost    string            // why the stream is not open
+	reports []linkreport.Report // since the previous Snapshot
+	at      time.Time           // of the last report; zero before the first one
+	sampled float64             // the smallest share of the connections that is read on a link, or 0 for all
+	lost    string              // why the stream is not open
 }
 
 const (
@@ -40,7 +40,7 @@ func (c *collector) keepRequests(ctx context.Context, node string, connection pr
 		}
 	})
 	for ctx.Err() == nil {
-		ask := requests.Ask{Interval: c.options.Interval, Tap: c.tap(node), Routes: c.routes(node)}
+		ask := linkreport.Ask{Interval: c.options.Interval, Tap: c.tap(node), Routes: c.routes(node)}
 		err := c.readRequests(ctx, s, connection, ask)
 		if isTooNew(err) {
 			c.latest.set(func() { s.lost = "an older ddsctl started this lab; run `ddsctl lab up` again" })
@@ -74,13 +74,13 @@ func (c *collector) routes(node string) []telemetry.Route {
 	return within
 }
 
-func (c *collector) readRequests(ctx context.Context, s *requestStream, helper probe.Streamer, ask requests.Ask) error {
+func (c *collector) readRequests(ctx context.Context, s *requestStream, helper probe.Streamer, ask linkreport.Ask) error {
 	var clock remoteClock
-	for item, err := range helper.Stream(ctx, requests.Method, ask) {
+	for item, err := range helper.Stream(ctx, linkreport.Method, ask) {
 		if err != nil {
 			return err
 		}
-		var report requests.Report
+		var report linkreport.Report
 		if err := json.Unmarshal(item, &report); err != nil {
 			return fmt.Errorf("requests: %w", err)
 		}
@@ -101,8 +101,8 @@ func (c *collector) readRequests(ctx context.Context, s *requestStream, helper p
 
 // takeRequests returns the new reports of each stream that is being read, and the state of all streams. A stream that has
 // not reported since the given time does not count as being read. The caller holds the lock.
-func (l *latest) takeRequests(since time.Time) (map[string][]requests.Report, []telemetry.Source) {
-	reports := map[string][]requests.Report{}
+func (l *latest) takeRequests(since time.Time) (map[string][]linkreport.Report, []telemetry.Source) {
+	reports := map[string][]linkreport.Report{}
 	var sources []telemetry.Source
 	if l.requests[""] == nil && l.sources[sourceWire].State == stateAbsent {
 		sources = append(sources, telemetry.Source{Name: sourceRequests, State: stateAbsent, Text: "they are read by the wire helper"})

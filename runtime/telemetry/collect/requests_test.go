@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/runtime/control"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/collect"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -19,15 +19,15 @@ import (
 // reporting returns a wire's handler that sends this many reports of 30 requests each, at its own pace.
 func reporting(reports int, sampled float64) *control.Handler {
 	const period = 300 * time.Millisecond
-	return new(control.Stream(func(ctx context.Context, ask requests.Ask, emit func(any) error) error {
+	return new(control.Stream(func(ctx context.Context, ask linkreport.Ask, emit func(any) error) error {
 		sent := 0
 		return repeat(ctx, period, emit, func() any {
-			r := requests.Report{Time: time.Now(), Period: period}
+			r := linkreport.Report{Time: time.Now(), Period: period}
 			sent++
 			if sent > reports {
 				return r
 			}
-			r.Links = []requests.Link{{Link: wire.Link{From: "client", To: "redis", Port: 6379, Protocol: "tcp"}, Protocol: "redis", Sampled: sampled,
+			r.Links = []linkreport.Link{{Link: wire.Link{From: "client", To: "redis", Port: 6379, Protocol: "tcp"}, Protocol: "redis", Sampled: sampled,
 				Counts: telemetry.Counts{Sent: 30, Ended: 30, Histogram: []telemetry.Bucket{{UpTo: 0.001, Count: 30}}}}}
 			if ask.Tap != nil {
 				r.Exchanges, r.Omitted = []telemetry.Exchange{{Time: time.Now(), Operation: "GET"}}, 29
@@ -72,7 +72,7 @@ func TestEveryRequestIsInOneSnapshotEvenForASlowReader(t *testing.T) {
 }
 
 func TestASourceSaysWhyRequestsAreMissingOrEstimated(t *testing.T) {
-	failing := control.Stream(func(context.Context, requests.Ask, func(any) error) error { return errors.New("no packet sockets") })
+	failing := control.Stream(func(context.Context, linkreport.Ask, func(any) error) error { return errors.New("no packet sockets") })
 	for _, c := range []struct {
 		handler     *control.Handler
 		state, text string

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/own"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 )
 
 // Reading contains the metrics of a component at one moment.
@@ -152,7 +152,7 @@ func fetch(ctx context.Context, dial Dialer, target Target, method, path, body s
 	if err != nil {
 		return Reading{}, err
 	}
-	req.Header.Set("User-Agent", own.UserAgent)
+	req.Header.Set("User-Agent", reqkind.OwnUserAgent)
 	if target.User != "" {
 		req.SetBasicAuth(target.User, target.Password)
 	}

@@ -16,7 +16,6 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
-	"github.com/ddsctl/ddsctl/runtime/telemetry/probe/cgroup"
 )
 
 // Options configure the watcher. The zero value is right for a helper.
@@ -74,7 +73,7 @@ func watch(ctx context.Context, options Options, known *pages, ask Ask, emit fun
 			all.Go(func() { every(ctx, readEvery, w.check) })
 		}
 	}
-	groups, err := cgroup.New(options.Cgroups, time.Now)
+	groups, err := NewCgroupReader(options.Cgroups, time.Now)
 	why := ""
 	if err != nil {
 		why = err.Error()
@@ -110,7 +109,7 @@ func every(ctx context.Context, interval time.Duration, do func(context.Context)
 	}
 }
 
-func sample(watchers []*watcher, groups *cgroup.Reader, why string) Sample {
+func sample(watchers []*watcher, groups *CgroupReader, why string) Sample {
 	s := Sample{Time: time.Now(), CgroupWhy: why, Nodes: make(map[string]Result, len(watchers))}
 	seen := 0
 	for _, w := range watchers {
@@ -119,7 +118,7 @@ func sample(watchers []*watcher, groups *cgroup.Reader, why string) Sample {
 			if usage, err := groups.Read(cmp.Or(w.node.RuntimeID, w.node.ID)); err == nil {
 				seen++
 				result.Usage = &usage
-			} else if !errors.Is(err, cgroup.ErrNotFound) {
+			} else if !errors.Is(err, ErrNoCgroup) {
 				s.CgroupWhy = err.Error()
 			}
 		}

@@ -26,7 +26,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/capture"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/handover"
@@ -177,7 +177,7 @@ func (a *Agent) Configure(_ context.Context, t wire.Topology) (struct{}, error) 
 	a.reader.SetScope(a.scope())
 	raw, err := json.Marshal(memory{Boot: a.clock.Boot(), Topology: t, Ports: bridgePorts(t)})
 	if err == nil {
-		err = wholefile.Put(filepath.Join(a.options.Folder, topologyFile), 0o600, raw)
+		err = atomicfile.Put(filepath.Join(a.options.Folder, topologyFile), 0o600, raw)
 	}
 	if err != nil {
 		return struct{}{}, fmt.Errorf("save the topology: %w", err)

@@ -17,19 +17,18 @@ import (
 	"github.com/gomodule/redigo/redis"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/drain"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 // detach drains and ends the wire. It calls awaited for each connection that has to wait, and returns the others.
-func (c *town) detach(t *testing.T, limit time.Duration, awaited func()) map[string]drain.Fate {
+func (c *town) detach(t *testing.T, limit time.Duration, awaited func()) map[string]wire.DrainFate {
 	t.Helper()
-	resets := map[string]drain.Fate{}
-	for item, err := range c.control.Stream(t.Context(), drain.Method, drain.Ask{Limit: limit}) {
+	resets := map[string]wire.DrainFate{}
+	for item, err := range c.control.Stream(t.Context(), wire.MethodDrain, wire.DrainAsk{Limit: limit}) {
 		require.NoError(t, err)
-		var e drain.Event
+		var e wire.DrainEvent
 		require.NoError(t, json.Unmarshal(item, &e))
-		if e.Fate == drain.Awaited {
+		if e.Fate == wire.Awaited {
 			awaited()
 		} else {
 			resets[e.Connection()] = e.Fate
@@ -100,7 +99,7 @@ func TestASlowExportGoesOnAfterTheWireHasLeft(t *testing.T) {
 func TestAConnectionThatIsStillBusyAtTheLimitIsNamed(t *testing.T) {
 	c := newTown(t, "a", "b")
 	conn := c.beginExport(t)
-	require.Equal(t, map[string]drain.Fate{connectionName(conn): drain.ResetBusy}, c.detach(t, time.Second, func() {}))
+	require.Equal(t, map[string]wire.DrainFate{connectionName(conn): wire.ResetBusy}, c.detach(t, time.Second, func() {}))
 	_, err := io.Copy(io.Discard, conn)
 	require.ErrorContains(t, err, "reset")
 }
@@ -128,7 +127,7 @@ func TestAnAlteredConnectionFinishesItsRequestAndIsNamed(t *testing.T) {
 	working.Send("GET", "n")
 	require.NoError(t, working.Flush())
 	resets := c.detach(t, time.Minute, server.Unlock)
-	require.Equal(t, map[string]drain.Fate{idle: drain.ResetAltered, busy: drain.ResetAltered}, resets)
+	require.Equal(t, map[string]wire.DrainFate{idle: wire.ResetAltered, busy: wire.ResetAltered}, resets)
 	_, err := working.Receive()
 	require.NoError(t, err)
 	_, err = bystander.Do("GET", "n")

@@ -10,7 +10,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/egress"
+	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
 )

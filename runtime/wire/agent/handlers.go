@@ -10,11 +10,10 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/ddsctl/ddsctl/runtime/control"
-	"github.com/ddsctl/ddsctl/runtime/internal/drain"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
-	"github.com/ddsctl/ddsctl/runtime/internal/restriction"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/wire"
-	"github.com/ddsctl/ddsctl/runtime/wire/netem"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/netem"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
 )
 
@@ -27,8 +26,8 @@ func (a *Agent) Handlers() control.Handlers {
 		wire.MethodList:         control.Func(a.List),
 		wire.MethodRead:         control.Func(a.Read),
 		wire.MethodCounters:     control.Stream(a.Counters),
-		requests.Method:         control.Stream(a.requests),
-		drain.Method:            control.Stream(a.drain),
+		linkreport.Method:       control.Stream(a.requests),
+		wire.MethodDrain:        control.Stream(a.drain),
 		wire.MethodCapabilities: control.Func(a.Capabilities),
 		wire.MethodPut:          control.Func(a.Put),
 		wire.MethodDelete:       control.Func(a.Delete),
@@ -100,7 +99,7 @@ func (a *Agent) Capabilities(context.Context, struct{}) (wire.Capabilities, erro
 	return wire.Capabilities{
 		Kernel:   unix.ByteSliceToString(name.Release[:]),
 		Counters: rules, Cut: rules, Loss: rules, Delay: delay, Reset: reset, Duplicate: duplicate,
-		Requests: readingRequests(), Proxy: a.proxyCapability(), SELinux: restriction.UnderSELinux(),
+		Requests: readingRequests(), Proxy: a.proxyCapability(), SELinux: diagnosis.UnderSELinux(),
 	}, nil
 }
 

@@ -6,44 +6,44 @@ import (
 	"errors"
 	"hash/fnv"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/runtime/internal/restriction"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/handover"
-	"github.com/ddsctl/ddsctl/runtime/wire/netem"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/netem"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/nfqueue"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
-	"github.com/ddsctl/ddsctl/runtime/wire/queue"
 )
 
 // holder holds packets back.
 type holder interface {
 	set(t wire.Topology, subnets directory, effects map[wire.Pair]wire.Effect) error
 	// stats returns what was measured on each pair, nil if the holder measures nothing.
-	stats() (map[wire.Pair]queue.Stat, error)
+	stats() (map[wire.Pair]nfqueue.Stat, error)
 	// selected returns what a fault with wire.Fault.Selective did since it was injected.
-	selected(id string) (queue.Selected, error)
+	selected(id string) (nfqueue.Selected, error)
 	// number returns the number of the kernel's queue, 0 if the holder does not use one.
 	number() uint16
 	Close() error
 }
 
-type inUserSpace struct{ *queue.Queue }
+type inUserSpace struct{ *nfqueue.Queue }
 
 func (h inUserSpace) set(_ wire.Topology, d directory, effects map[wire.Pair]wire.Effect) error {
 	return h.Set(effects, d.subnets)
 }
-func (h inUserSpace) stats() (map[wire.Pair]queue.Stat, error)   { return h.Stats() }
-func (h inUserSpace) selected(id string) (queue.Selected, error) { return h.Selected(id) }
-func (h inUserSpace) number() uint16                             { return h.Number() }
+func (h inUserSpace) stats() (map[wire.Pair]nfqueue.Stat, error)   { return h.Stats() }
+func (h inUserSpace) selected(id string) (nfqueue.Selected, error) { return h.Selected(id) }
+func (h inUserSpace) number() uint16                               { return h.Number() }
 
 type inKernel struct{ *netem.Lanes }
 
 func (h inKernel) set(t wire.Topology, _ directory, effects map[wire.Pair]wire.Effect) error {
 	return h.Set(t, effects)
 }
-func (inKernel) stats() (map[wire.Pair]queue.Stat, error) { return nil, nil }
-func (inKernel) selected(string) (queue.Selected, error)  { return queue.Selected{}, nil }
-func (inKernel) number() uint16                           { return 0 }
+func (inKernel) stats() (map[wire.Pair]nfqueue.Stat, error) { return nil, nil }
+func (inKernel) selected(string) (nfqueue.Selected, error)  { return nfqueue.Selected{}, nil }
+func (inKernel) number() uint16                             { return 0 }
 
 // probe finds out what the kernel offers. netem is the last choice: docs/adr/0004 gives the reasons.
 func probe(machine string) nft.Found {
@@ -67,7 +67,7 @@ func (a *Agent) cannotHold() error {
 	const needs = "cut and loss work without it; others need a kernel with NFQUEUE (CONFIG_NFT_QUEUE) " +
 		"or netem (CONFIG_NET_SCH_NETEM)"
 	return hint.Wrap(errors.New("the engine's kernel cannot delay packets: "+a.found.WhyMeans),
-		"%s", restriction.KernelAdvice(restriction.UnderSELinux(), needs))
+		"%s", diagnosis.KernelAdvice(diagnosis.UnderSELinux(), needs))
 }
 
 // queueNumbers is how many of the kernel's queue numbers are tried to find a free one.
@@ -97,7 +97,7 @@ func (a *Agent) openHolder() error {
 		a.holder = inKernel{lanes}
 		return nil
 	}
-	q, err := queue.Open(a.queues(), a.options.Seed)
+	q, err := nfqueue.Open(a.queues(), a.options.Seed)
 	if err != nil {
 		return err
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/runtime/wire"
-	"github.com/ddsctl/ddsctl/runtime/wire/netem"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/netem"
 	"github.com/ddsctl/ddsctl/runtime/wire/netlab"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
 )

@@ -7,7 +7,7 @@ import (
 	"net/netip"
 
 	"github.com/ddsctl/ddsctl/runtime/control"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/capture"
 )
 
@@ -21,5 +21,5 @@ func LoopbackHandlers(log *slog.Logger) control.Handlers {
 	reader.SetScope(capture.Scope{Loopback: true, Names: func(_, server netip.AddrPort) (from, to string, ok bool) {
 		return name, name, server.Addr() != engineDNS
 	}})
-	return control.Handlers{requests.Method: control.Stream(reader.Stream)}
+	return control.Handlers{linkreport.Method: control.Stream(reader.Stream)}
 }

@@ -10,8 +10,7 @@ import (
 	"net/netip"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/runtime/internal/drain"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/proxy"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/takeover"
@@ -118,8 +117,8 @@ func (a *Agent) setProxy(faults []*standing) (nft.Diversion, error) {
 	return nft.Diversion{Pairs: a.proxy.Pairs(), Queue: a.proxy.Queue(), Bridges: bridges}, nil
 }
 
-// drain implements drain.Method.
-func (a *Agent) drain(ctx context.Context, ask drain.Ask, emit func(any) error) error {
+// drain implements wire.MethodDrain.
+func (a *Agent) drain(ctx context.Context, ask wire.DrainAsk, emit func(any) error) error {
 	if _, err := a.Heal(ctx, wire.HealAsk{All: true}); err != nil {
 		return err
 	}
@@ -131,7 +130,7 @@ func (a *Agent) drain(ctx context.Context, ask drain.Ask, emit func(any) error) 
 	}
 	var failure error
 	p.Drain(ctx, ask.Limit, func(e takeover.Event) {
-		failure = errors.Join(failure, emit(drain.Event{
+		failure = errors.Join(failure, emit(wire.DrainEvent{
 			From: names.name(e.From.Addr()), FromPort: e.From.Port(), To: names.name(e.To.Addr()), ToPort: e.To.Port(),
 			Fate: e.Fate,
 		}))

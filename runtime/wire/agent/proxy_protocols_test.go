@@ -25,9 +25,9 @@ import (
 	healthpb "google.golang.org/grpc/health/grpc_health_v1"
 	"google.golang.org/grpc/status"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/reconnect"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
@@ -132,10 +132,10 @@ func TestAChannelThatWasOpenBeforeGetsNamesByReconnecting(t *testing.T) {
 		}, time.Minute, 10*time.Millisecond)
 		return last.Operation
 	}
-	require.True(t, reconnect.Needed(nextName()))
+	require.True(t, reqkind.NeedsReconnect(nextName()))
 	require.Eventually(t, c.isQuiet(t), time.Minute, 100*time.Millisecond)
 
-	spec, err := fault.Parse(reconnect.Fault("a->b"))
+	spec, err := fault.Parse(reqkind.ReconnectFault("a->b"))
 	require.NoError(t, err)
 	kind, err := fault.Lookup(spec.Kind)
 	require.NoError(t, err)

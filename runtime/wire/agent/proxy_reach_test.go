@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/own"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
@@ -32,12 +32,12 @@ func TestAProbeThatAProxyPassesOnIsNotCounted(t *testing.T) {
 	c := newTown(t, "a", "b")
 	w := c.watch(t)
 	conn := c.openShop(t, false).connect(t)
-	fmt.Fprintf(conn, "HEAD /stub_status HTTP/1.1\r\nHost: b\r\nUser-Agent: %s\r\n\r\n", own.UserAgent)
+	fmt.Fprintf(conn, "HEAD /stub_status HTTP/1.1\r\nHost: b\r\nUser-Agent: %s\r\n\r\n", reqkind.OwnUserAgent)
 	response, err := http.ReadResponse(conn.in, &http.Request{Method: http.MethodHead})
 	require.NoError(t, err)
 	response.Body.Close()
 	require.Equal(t, "200 1", conn.post("/charge"))
-	link := w.until(t, "a", "b", 8080, func(l requests.Link) bool { return l.Operations["POST /charge"].Ended > 0 })
+	link := w.until(t, "a", "b", 8080, func(l linkreport.Link) bool { return l.Operations["POST /charge"].Ended > 0 })
 	require.Len(t, link.Operations, 1)
 	require.EqualValues(t, 1, link.Counts.Sent)
 	require.Len(t, w.report().Exchanges, 1)

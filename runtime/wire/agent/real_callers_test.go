@@ -19,7 +19,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/realserver"
+	"github.com/ddsctl/ddsctl/lib/realserver"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 

@@ -21,7 +21,7 @@ import (
 	"github.com/go-sql-driver/mysql"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/realserver"
+	"github.com/ddsctl/ddsctl/lib/realserver"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 

@@ -19,7 +19,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/realserver"
+	"github.com/ddsctl/ddsctl/lib/realserver"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 

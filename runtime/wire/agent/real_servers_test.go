@@ -18,7 +18,7 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/realserver"
+	"github.com/ddsctl/ddsctl/lib/realserver"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 

@@ -9,14 +9,14 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/capture"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
 )
 
-// requests implements requests.Method.
-func (a *Agent) requests(ctx context.Context, ask requests.Ask, emit func(any) error) error {
+// requests implements linkreport.Method.
+func (a *Agent) requests(ctx context.Context, ask linkreport.Ask, emit func(any) error) error {
 	if err := a.refreshScope(); err != nil {
 		return err
 	}

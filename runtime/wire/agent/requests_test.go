@@ -19,7 +19,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/netlab"
@@ -28,7 +28,7 @@ import (
 // watcher adds up a stream of reports.
 type watcher struct {
 	mu  sync.Mutex
-	sum requests.Report
+	sum linkreport.Report
 }
 
 // watch returns when the wire reads packets.
@@ -38,9 +38,9 @@ func (c *town) watch(t *testing.T) *watcher {
 	ctx, cancel := context.WithCancel(t.Context())
 	var running sync.WaitGroup
 	running.Go(func() {
-		ask := requests.Ask{Interval: 100 * time.Millisecond, Tap: &telemetry.Tap{Limit: 1000, Names: true}}
-		for raw, err := range c.control.Stream(ctx, requests.Method, ask) {
-			var report requests.Report
+		ask := linkreport.Ask{Interval: 100 * time.Millisecond, Tap: &telemetry.Tap{Limit: 1000, Names: true}}
+		for raw, err := range c.control.Stream(ctx, linkreport.Method, ask) {
+			var report linkreport.Report
 			if err == nil {
 				err = json.Unmarshal(raw, &report)
 			}
@@ -58,14 +58,14 @@ func (c *town) watch(t *testing.T) *watcher {
 	return w
 }
 
-func (w *watcher) report() requests.Report {
+func (w *watcher) report() linkreport.Report {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.sum
 }
 
 // until waits for a link to meet a condition.
-func (w *watcher) until(t *testing.T, from, to string, port uint16, met func(requests.Link) bool) requests.Link {
+func (w *watcher) until(t *testing.T, from, to string, port uint16, met func(linkreport.Link) bool) linkreport.Link {
 	t.Helper()
 	for deadline := time.Now().Add(30 * time.Second); ; time.Sleep(20 * time.Millisecond) {
 		links := w.report().Links
@@ -78,8 +78,8 @@ func (w *watcher) until(t *testing.T, from, to string, port uint16, met func(req
 	}
 }
 
-func ended(n uint64) func(requests.Link) bool {
-	return func(l requests.Link) bool { return l.Counts.Ended >= n }
+func ended(n uint64) func(linkreport.Link) bool {
+	return func(l linkreport.Link) bool { return l.Counts.Ended >= n }
 }
 
 // web answers HTTP requests. /big has a large body, and /broken fails.
@@ -188,9 +188,9 @@ func TestRequestsAreReadOnceOnTheLinksOfTheCounters(t *testing.T) {
 		require.Equal(t, "http", l.Protocol)
 		for name, o := range l.Operations {
 			require.Equal(t, o.Ended, o.Timed, name)
-			l.Operations[name] = requests.Operation{Ended: o.Ended, Failed: o.Failed}
+			l.Operations[name] = linkreport.Operation{Ended: o.Ended, Failed: o.Failed}
 		}
-		require.Equal(t, map[string]requests.Operation{
+		require.Equal(t, map[string]linkreport.Operation{
 			"GET /big": {Ended: 4}, "GET /pages/{id}": {Ended: 8}, "GET /broken": {Ended: 4, Failed: 4},
 		}, l.Operations, way)
 		require.Equal(t, []int{16, 4, 2, 0}, []int{int(l.Counts.Sent), l.Connections, int(l.Opened), l.Waiting}, way)
@@ -239,7 +239,7 @@ func TestASaturatedLinkIsSampledAndEstimated(t *testing.T) {
 		require.True(t, time.Now().Before(deadline), "not sampled after %d requests", sent)
 	}
 	end := time.Now()
-	l := w.until(t, "a", "b", 6379, func(requests.Link) bool { return w.report().Time.After(end.Add(time.Second / 2)) })
+	l := w.until(t, "a", "b", 6379, func(linkreport.Link) bool { return w.report().Time.After(end.Add(time.Second / 2)) })
 	t.Logf("sent %d, estimated %d, sampled %.2f", sent, l.Counts.Sent, l.Sampled)
 	require.InEpsilon(t, sent, l.Counts.Sent, 0.15)
 	require.Zero(t, l.Counts.Failed)
@@ -271,7 +271,7 @@ func (c *town) measureRequests(t *testing.T, offers wire.Capabilities, figure fi
 
 	fault := c.inject(t, wire.Cut, "a->b")
 	v.send(t, "/")
-	w.until(t, "a", "b", 80, func(l requests.Link) bool { return l.Waiting == 1 && l.LongestWait > 0.1 })
+	w.until(t, "a", "b", 80, func(l linkreport.Link) bool { return l.Waiting == 1 && l.LongestWait > 0.1 })
 	require.NoError(t, v.Close())
 	l := w.until(t, "a", "b", 80, ended(sent+1))
 	require.Equal(t, map[string]uint64{"200": sent, telemetry.StatusUnanswered: 1}, l.Statuses)
@@ -282,7 +282,7 @@ func (c *town) measureRequests(t *testing.T, offers wire.Capabilities, figure fi
 		return err
 	}))
 	l = w.until(t, "a", "b", 81, ended(1))
-	require.Equal(t, map[string]requests.Operation{"connect": {Ended: 1, Failed: 1}}, l.Operations)
+	require.Equal(t, map[string]linkreport.Operation{"connect": {Ended: 1, Failed: 1}}, l.Operations)
 }
 
 // Neither the order of the ports nor the packets show which end of these connections is the server.

@@ -11,7 +11,7 @@ import (
 	"golang.org/x/sys/unix"
 	"pgregory.net/rapid"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/property"
+	"github.com/ddsctl/ddsctl/lib/property"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
 )

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/wire"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/nfqueue"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
-	"github.com/ddsctl/ddsctl/runtime/wire/queue"
 )
 
 // reading contains everything that was measured on each pair up to one moment.
@@ -21,7 +21,7 @@ type measured struct {
 	dropped uint64 // dropped by rules
 	passed  uint64 // counted after rules and queues, only between addresses of the lab
 	twice   uint64 // packets that were duplicated
-	waited  queue.Stat
+	waited  nfqueue.Stat
 }
 
 func (r reading) add(from *tally, d directory, where func(*measured) *uint64) {
@@ -134,7 +134,7 @@ func share(some, all uint64) string {
 }
 
 func judgeDelay(pairs []since) (wire.Verdict, string) {
-	var waited queue.Stat
+	var waited nfqueue.Stat
 	var expected, jitters float64 // in nanoseconds, the sum of all packets
 	for _, p := range pairs {
 		waited = waited.Plus(p.waited)
@@ -184,7 +184,7 @@ func judgeRate(pairs []since) (wire.Verdict, string) {
 	return wire.Yes, figure
 }
 
-func judgeReorder(waited queue.Stat) (wire.Verdict, string) {
+func judgeReorder(waited nfqueue.Stat) (wire.Verdict, string) {
 	figure := share(waited.Overtaken, waited.Packets) + " overtaken"
 	if waited.Overtaken == 0 {
 		return wire.Unknown, figure // packets with long gaps between them do not overtake each other
@@ -192,7 +192,7 @@ func judgeReorder(waited queue.Stat) (wire.Verdict, string) {
 	return wire.Yes, figure
 }
 
-func judgeReset(waited queue.Stat) (wire.Verdict, string) {
+func judgeReset(waited nfqueue.Stat) (wire.Verdict, string) {
 	if waited.Reset == 0 {
 		return wire.Unknown, "no connection has been answered since"
 	}
@@ -222,7 +222,7 @@ func judgeDuplicate(pairs []since) (wire.Verdict, string) {
 }
 
 // judgeSelective judges a fault for which the queue examines each packet.
-func judgeSelective(f wire.Fault, s queue.Selected) (wire.Verdict, string) {
+func judgeSelective(f wire.Fault, s nfqueue.Selected) (wire.Verdict, string) {
 	if s.Packets == 0 {
 		return wire.Unknown, "no packet for it since"
 	}

@@ -13,8 +13,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
@@ -180,7 +180,7 @@ func (j *Journal) write(next content) error {
 	if err != nil {
 		return fmt.Errorf("encode the journal: %w", err)
 	}
-	if err := wholefile.Put(j.path, 0o600, raw); err != nil {
+	if err := atomicfile.Put(j.path, 0o600, raw); err != nil {
 		return fmt.Errorf("write the journal: %w", err)
 	}
 	j.now = next

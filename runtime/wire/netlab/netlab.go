@@ -18,7 +18,7 @@ import (
 	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/enginetest"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
@@ -49,7 +49,7 @@ func (n *Namespace) Addr(v6 bool) netip.Addr {
 // New creates a network with nodes of the given names. It skips the test if -short is set, and without root.
 func New(t testing.TB, names ...string) *Lab {
 	t.Helper()
-	if enginetest.Skipped() {
+	if ostest.SkipsEngine() {
 		t.Skip("needs network namespaces")
 	}
 	if os.Geteuid() != 0 {

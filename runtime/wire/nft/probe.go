@@ -11,8 +11,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/runtime/internal/restriction"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 )
 
 // Found is what the kernel offers.
@@ -40,8 +40,8 @@ func probe(refused refusal) Found {
 	found := Found{refused: refused}
 	if err := attempt(refused, Bridge, chance(1), nil); err == nil {
 		found.Place = InBridge
-	} else if errors.Is(err, unix.EPERM) && restriction.InUserNamespace() {
-		found.WhyBridge, found.WhyPlace = restriction.Rootless, restriction.Rootless
+	} else if errors.Is(err, unix.EPERM) && diagnosis.InUserNamespace() {
+		found.WhyBridge, found.WhyPlace = diagnosis.Rootless, diagnosis.Rootless
 	} else {
 		found.WhyBridge = "no nftables rules in the bridge family: " + reason(err)
 		found.probeRouting()
@@ -108,12 +108,12 @@ func (f Found) Err() error {
 	if f.Place != NoPlace || f.WhyPlace == "" {
 		return nil
 	}
-	if f.WhyPlace == restriction.Rootless {
-		return hint.Wrap(errors.New("links cannot be counted or broken: "+f.WhyPlace), restriction.RootlessAdvice)
+	if f.WhyPlace == diagnosis.Rootless {
+		return hint.Wrap(errors.New("links cannot be counted or broken: "+f.WhyPlace), diagnosis.RootlessAdvice)
 	}
 	const needs = "the wire needs Linux 5.12 or later with nftables (CONFIG_NF_TABLES)"
 	return hint.Wrap(errors.New("the engine's kernel cannot count or break links: "+f.WhyPlace),
-		"%s", restriction.KernelAdvice(restriction.UnderSELinux(), needs))
+		"%s", diagnosis.KernelAdvice(diagnosis.UnderSELinux(), needs))
 }
 
 // Refresh looks again for duplication if br_netfilter was missing: it may have been loaded since.

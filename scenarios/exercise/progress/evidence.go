@@ -7,8 +7,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // KeepEvidence stores the evidence of a passed exercise, so that it can be graded again or submitted. It replaces
@@ -18,7 +18,7 @@ func (s Store) KeepEvidence(lab, id string, evidence []byte) error {
 	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
 		return fmt.Errorf("save the evidence: %w", err)
 	}
-	if err := wholefile.Put(file, 0o600, evidence); err != nil {
+	if err := atomicfile.Put(file, 0o600, evidence); err != nil {
 		return fmt.Errorf("save the evidence: %w", err)
 	}
 	return nil

@@ -19,10 +19,10 @@ import (
 	"github.com/adrg/xdg"
 	"github.com/gofrs/flock"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/userfile"
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // Version is the version of the files that this package writes.
@@ -195,7 +195,7 @@ func (s Store) save(l Lab) error {
 	if err != nil {
 		return err
 	}
-	if err := wholefile.Put(s.path(l.Lab), 0o600, append(text, '\n')); err != nil {
+	if err := atomicfile.Put(s.path(l.Lab), 0o600, append(text, '\n')); err != nil {
 		return fmt.Errorf("save your progress: %w", err)
 	}
 	return nil

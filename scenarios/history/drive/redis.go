@@ -11,8 +11,8 @@ import (
 
 	"github.com/gomodule/redigo/redis"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/socket"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	socket "github.com/ddsctl/ddsctl/lib/network"
 	"github.com/ddsctl/ddsctl/scenarios/history"
 )
 

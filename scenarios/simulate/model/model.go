@@ -19,10 +19,9 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"github.com/ddsctl/ddsctl/labs/mark"
+	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/strict"
 	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/scenarios/simulate/ring"
 )
 
 // Version is the version of the format that this package reads.
@@ -161,14 +160,14 @@ type Call struct {
 	Optional bool `json:"optional,omitempty" yaml:"optional,omitempty"`
 }
 
-// Decode reads a model file. name is the prefix of error messages. The error lists all problems: mark.Problems.
+// Decode reads a model file. name is the prefix of error messages. The error lists all problems: diag.Problems.
 func Decode(name string, data []byte) (*Model, error) {
 	m := &Model{}
 	places, err := strict.Decode(name, data, m, "a model")
 	if err != nil {
 		return nil, err
 	}
-	var problems mark.Problems
+	var problems diag.Problems
 	m.check(func(path, format string, args ...any) {
 		problems = append(problems, places.Problem(path, format, args...))
 	})
@@ -207,8 +206,8 @@ func (m *Model) check(wrong func(path, format string, args ...any)) {
 			if len(c.To) == 0 {
 				wrong(call+".to", "a call needs a service to call")
 			}
-			if c.Hash != "" && !slices.Contains(ring.Hashes(), c.Hash) {
-				wrong(call+".hash", "unknown hash %q: use one of %v", c.Hash, ring.Hashes())
+			if c.Hash != "" && !slices.Contains(RingHashes(), c.Hash) {
+				wrong(call+".hash", "unknown hash %q: use one of %v", c.Hash, RingHashes())
 			}
 			if (c.Eject > 0) != (c.Ejected > 0) || c.Eject > 0 && c.Choose != Key && c.Choose != Turn && c.Choose != "" {
 				wrong(call+".eject", "use eject and ejected together, and only with choose: key or turn")

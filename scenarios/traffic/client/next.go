@@ -7,14 +7,14 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/reply"
 	"github.com/ddsctl/ddsctl/runtime/control"
+	"github.com/ddsctl/ddsctl/scenarios/judge/response"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
 )
 
 const (
 	methodSendNext = "traffic.next"
-	// methodProbeNext is like methodSendNext, but returns a reply.Reply.
+	// methodProbeNext is like methodSendNext, but returns a response.Reply.
 	methodProbeNext = "traffic.probe"
 )
 
@@ -37,7 +37,7 @@ type probeAsk struct {
 // there is only one. failure is why the user's request failed, or "" if it succeeded.
 func (c *Client) SendNext(ctx context.Context, name string, operation int) (failure string, err error) {
 	ask := nextAsk{Name: name, Operation: operation}
-	if probe := reply.ProbeOf(ctx); probe != nil {
+	if probe := response.ProbeOf(ctx); probe != nil {
 		probing := probeAsk{ask, probe.Timeout, probe.User, probe.Prepare, probe.TextSize}
 		err = c.to.Call(ctx, methodProbeNext, probing, &probe.Reply)
 		var refusal *control.Error
@@ -55,9 +55,9 @@ func (c *Client) SendNext(ctx context.Context, name string, operation int) (fail
 	return c.secrets.Values(failure), err
 }
 
-func (r *Role) probeNext(ctx context.Context, ask probeAsk) (*reply.Reply, error) {
-	probe := &reply.Probe{Timeout: ask.Timeout, User: ask.User, Prepare: ask.Prepare, TextSize: ask.TextSize}
-	_, err := r.sendNext(reply.WithProbe(ctx, probe), ask.nextAsk)
+func (r *Role) probeNext(ctx context.Context, ask probeAsk) (*response.Reply, error) {
+	probe := &response.Probe{Timeout: ask.Timeout, User: ask.User, Prepare: ask.Prepare, TextSize: ask.TextSize}
+	_, err := r.sendNext(response.WithProbe(ctx, probe), ask.nextAsk)
 	return probe.Reply, err
 }
 

@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/judge/reply"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/scenarios/judge/response"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
@@ -94,9 +94,9 @@ func TestAProbeLetsTheNextUserWaitLongerAndDescribesTheResponse(t *testing.T) {
 		Timeout: workload.Duration(10 * time.Millisecond),
 		Mix:     []workload.Operation{{Operation: workload.Request, Path: "/slow/{uuid}"}},
 	})
-	send := func(timeout time.Duration) reply.Reply {
-		probe := &reply.Probe{Timeout: timeout}
-		failure, err := c.SendNext(reply.WithProbe(t.Context(), probe), "shop", 1)
+	send := func(timeout time.Duration) response.Reply {
+		probe := &response.Probe{Timeout: timeout}
+		failure, err := c.SendNext(response.WithProbe(t.Context(), probe), "shop", 1)
 		require.NoError(t, err)
 		require.Equal(t, failure, probe.Reply.Failure)
 		return *probe.Reply
@@ -114,8 +114,8 @@ func TestAReplyHasTheTextOnlyIfTheProbeAsksAndNeverACapturedValue(t *testing.T) 
 	}})
 
 	for size, want := range map[int]string{0: "", 4: "hell", 100: "hello {date}"} {
-		probe := &reply.Probe{TextSize: size}
-		_, err := c.SendNext(reply.WithProbe(t.Context(), probe), "shop", 1)
+		probe := &response.Probe{TextSize: size}
+		_, err := c.SendNext(response.WithProbe(t.Context(), probe), "shop", 1)
 		require.NoError(t, err)
 		require.Equal(t, want, probe.Reply.Text)
 	}

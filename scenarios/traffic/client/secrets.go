@@ -3,7 +3,7 @@ package client
 import (
 	"context"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/redact"
+	"github.com/ddsctl/ddsctl/lib/redact"
 )
 
 // Hiding returns a Client that applies a lab's filter to the text from its servers. It tells the filter the secrets of

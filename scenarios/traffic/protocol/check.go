@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 )
 
 // expected is what an HTTP response must look like for a request to succeed.
@@ -98,6 +98,6 @@ func (s *search) result() error {
 		return &Failure{Kind: KindBody, Text: fmt.Sprintf("the response has no body, so it does not contain %#.80q", s.want.text)}
 	}
 
-	text := fmt.Sprintf("the response does not contain %#.80q; it has %s", s.want.text, figure.Bytes(float64(s.size)))
+	text := fmt.Sprintf("the response does not contain %#.80q; it has %s", s.want.text, numfmt.Bytes(float64(s.size)))
 	return &Failure{Kind: KindBody, Text: text}
 }

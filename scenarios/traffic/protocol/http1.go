@@ -13,9 +13,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/socket"
 	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/scenarios/traffic/internal/cookies"
+	"github.com/ddsctl/ddsctl/lib/network"
 )
 
 // http1 implements HTTP/1.1. It keeps connections alive if the server does, and does not follow redirects.
@@ -135,10 +134,10 @@ type http1Conn struct {
 	closing  bool // the server closes the connection after the previous response
 	search   search
 	kept     keeper
-	jar      *cookies.Jar // of the current request, or nil
-	path     string       // of the current request, if it has a jar
-	location []byte       // of the last redirect, if redirects are followed
-	by       []string     // values of AnsweredBy on this connection, which are allocated only once
+	jar      *CookieJar // of the current request, or nil
+	path     string     // of the current request, if it has a jar
+	location []byte     // of the last redirect, if redirects are followed
+	by       []string   // values of AnsweredBy on this connection, which are allocated only once
 
 	mu     sync.Mutex // for replacing stream while Close may be called
 	closed bool
@@ -192,7 +191,7 @@ func (c *http1Conn) Do(ctx context.Context, r *Request, answer *Answer) error {
 	op := r.Op.(*http1Op)
 	out := append(c.out[:0], op.method...)
 	out = op.path.appendEscaped(out, r)
-	if c.jar = cookies.Of(ctx); c.jar != nil {
+	if c.jar = CookiesOf(ctx); c.jar != nil {
 		c.path = string(out[len(op.method):])
 	}
 	out = c.appendHeaders(out, op, r)
@@ -212,7 +211,7 @@ func (c *http1Conn) Do(ctx context.Context, r *Request, answer *Answer) error {
 		c.kept.to = requested{config: &c.protocol.config, host: op.host, path: string(op.path.appendEscaped(nil, r))}
 	}
 	status, err := c.response(op.head, answer)
-	if c.early && socket.Reset(err) { // on Windows, a reset discards the 408 below
+	if c.early && network.Reset(err) { // on Windows, a reset discards the 408 below
 		return ErrStale
 	}
 	if err != nil {

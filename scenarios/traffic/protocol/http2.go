@@ -15,7 +15,6 @@ import (
 	"golang.org/x/net/http2"
 
 	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/scenarios/traffic/internal/cookies"
 )
 
 // http2Protocol implements HTTP/2 with TLS (h2) or without it from the first byte (h2c, RFC 9113 section 3.3). Requests
@@ -232,7 +231,7 @@ func (c *http2Conn) follow(request *http.Request, response *http.Response, op *h
 
 // roundTrip sends a request with the cookies of its context, and keeps those of the response.
 func (c *http2Conn) roundTrip(request *http.Request) (*http.Response, error) {
-	jar := cookies.Of(request.Context())
+	jar := CookiesOf(request.Context())
 	if jar == nil {
 		return c.conn.RoundTrip(request)
 	}

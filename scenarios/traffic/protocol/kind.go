@@ -11,7 +11,7 @@ import (
 	"os"
 	"syscall"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/socket"
+	"github.com/ddsctl/ddsctl/lib/network"
 )
 
 // The kinds of errors. Every HTTP status of 400 or above has its own kind, such as status_404 or status_503.
@@ -90,13 +90,13 @@ func KindOf(err error) string {
 		return KindCanceled
 	case errors.Is(err, syscall.EMFILE), errors.Is(err, syscall.ENFILE):
 		return KindFiles
-	case socket.NoPort(err):
+	case network.NoPort(err):
 		return KindPorts
-	case socket.Refused(err):
+	case network.Refused(err):
 		return KindRefused
-	case socket.Reset(err):
+	case network.Reset(err):
 		return KindReset
-	case socket.Unreachable(err):
+	case network.Unreachable(err):
 		return KindUnreachable
 	case isTLS(err):
 		return KindTLS

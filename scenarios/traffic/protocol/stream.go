@@ -10,7 +10,7 @@ import (
 	"net"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/socket"
+	"github.com/ddsctl/ddsctl/lib/network"
 )
 
 // stream is a connection with its buffers and deadline, for the protocols that are implemented here.
@@ -68,7 +68,7 @@ func streamOver(conn net.Conn, timeout time.Duration) *stream {
 }
 
 // waiting reports whether an idle connection has been closed or has received data without a request. It does not block.
-func (s *stream) waiting() (ended, unasked bool) { return socket.Peek(s.conn) }
+func (s *stream) waiting() (ended, unasked bool) { return network.Peek(s.conn) }
 
 // send writes the contents of out. Setting a deadline costs a lock and a timer. So send sets it a little later than
 // needed, and does not change it as long as it leaves a request its whole timeout.

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/files/braces"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/braces"
 )
 
 // template is a text with placeholders.

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 )
 
 // LineWriter splits the output of a command into lines.

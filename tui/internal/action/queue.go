@@ -9,8 +9,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/tui/internal/async"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
 // Queue runs jobs. It lasts as long as the dashboard, so a job goes on when the user opens another lab.
@@ -146,7 +146,7 @@ func (q *Queue) start(j *Job) tea.Cmd {
 	}
 
 	ctx, cancel := context.WithCancel(q.ctx)
-	j.cancel, j.results = cancel, make(chan async.Result, 64)
+	j.cancel, j.results = cancel, make(chan screen.Result, 64)
 	q.running = append(q.running, j)
 	target := Target{q.Commander, j.Project}
 	q.wg.Go(func() {
@@ -154,20 +154,20 @@ func (q *Queue) start(j *Job) tea.Cmd {
 		defer cancel()
 		q.run(ctx, j, target)
 	})
-	return async.Each(j.results)
+	return screen.EachAsync(j.results)
 }
 
 // run is the goroutine of a job.
 func (q *Queue) run(ctx context.Context, j *Job, target Target) {
-	send := func(ctx context.Context, result async.Result) {
+	send := func(ctx context.Context, result screen.Result) {
 		select {
 		case j.results <- result:
 		case <-ctx.Done():
 		}
 	}
 	out := &LineWriter{
-		OnLine:   func(line string) { send(ctx, async.Change(func() { j.print(line) })) },
-		OnStatus: func(text string) { send(ctx, async.Change(func() { j.Status = text })) },
+		OnLine:   func(line string) { send(ctx, screen.Change(func() { j.print(line) })) },
+		OnStatus: func(text string) { send(ctx, screen.Change(func() { j.Status = text })) },
 	}
 
 	err := j.Action.Do(ctx, target, out)

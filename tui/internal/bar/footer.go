@@ -3,8 +3,8 @@ package bar
 import (
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/hint"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
 // DrawFooter draws the keys that the page offers, and what there is to say about the last one.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/labs/series"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
@@ -170,7 +170,7 @@ func (b Bars) state() (string, cell.Ink) {
 	}
 
 	if age := b.Screen.Now().Sub(f.Seen()); age > stale {
-		return "◐ data is " + figure.Duration(age) + " old", cell.Warn
+		return "◐ data is " + numfmt.Duration(age) + " old", cell.Warn
 	}
 	if series.LinksUnmeasured(f.Snapshot) {
 		return "◐ links not measured", cell.Warn
@@ -185,7 +185,7 @@ func (b Bars) pausedAt() string {
 	if f.Session.Replay {
 		return "‖ replay at " + clock
 	}
-	return "‖ PAST " + clock + ", " + figure.Duration(max(b.Screen.Now().Sub(f.Snapshot.Time), 0)) + " ago"
+	return "‖ PAST " + clock + ", " + numfmt.Duration(max(b.Screen.Now().Sub(f.Snapshot.Time), 0)) + " ago"
 }
 
 // drawTimeline draws the timeline as a line, with its faults and the moment on display.

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	drawn "github.com/ddsctl/ddsctl/internal/judge/diagram"
-	"github.com/ddsctl/ddsctl/internal/judge/mark"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	drawn "github.com/ddsctl/ddsctl/scenarios/diagram"
+	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
 )
 
@@ -89,9 +89,9 @@ func requestPieces(all []telemetry.Traffic) (rate, failures styled.Row, healthy 
 		t = t.Steadied()
 		sum.Achieved += t.Achieved
 		sum.Succeeded += t.Succeeded
-		unsent += mark.Unsent(t) - t.Dropped
+		unsent += symptom.Unsent(t) - t.Dropped
 	}
-	rate = styled.Row{styled.Bold("   "+figure.Rate(sum.Achieved), cell.First)}
+	rate = styled.Row{styled.Bold("   "+numfmt.Rate(sum.Achieved), cell.First)}
 
 	if len(stalled) > 0 {
 		who := styled.Text(" for "+strings.Join(stalled, ", "), cell.Bad)
@@ -99,9 +99,9 @@ func requestPieces(all []telemetry.Traffic) (rate, failures styled.Row, healthy 
 	}
 
 	share := sum.ErrorRate()
-	failures = labelled("errors", figure.Percent(share), styled.ErrorInk(share))
+	failures = labelled("errors", numfmt.Percent(share), styled.ErrorInk(share))
 	if unsent > sum.Achieved/100 { // these errors are on no link
-		failures = append(failures, styled.Text(" ("+figure.Percent(unsent/sum.Achieved)+" unsent)", cell.Warn))
+		failures = append(failures, styled.Text(" ("+numfmt.Percent(unsent/sum.Achieved)+" unsent)", cell.Warn))
 	}
 	return rate, failures, share == 0
 }
@@ -114,7 +114,7 @@ func latencyPieces(all []telemetry.Traffic, period time.Duration) (out styled.Ro
 	}
 
 	if p99 > 0 {
-		text := figure.Seconds(p99)
+		text := numfmt.Seconds(p99)
 		if len(all) > 1 {
 			text = "≤" + text
 		}

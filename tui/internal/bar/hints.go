@@ -3,7 +3,7 @@ package bar
 import (
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
 )
 

@@ -9,10 +9,9 @@ import (
 	"charm.land/bubbles/v2/textinput"
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/quote"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/tui/act"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
@@ -195,7 +194,7 @@ func (p *palette) complete() tea.Cmd {
 		for _, last := range commander.Complete(ctx, project, words) {
 			lines = append(lines, lineOf(act.Act{Args: append(slices.Clone(base), last)}))
 		}
-		return async.Change(func() {
+		return screen.Change(func() {
 			if line == p.input.Value() {
 				p.forLine, p.found = line, lines
 			}

@@ -9,10 +9,10 @@ import (
 
 	"github.com/ddsctl/ddsctl/tui/act"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
 // Commands are the commands for the lab on display, which can be absent.
@@ -105,7 +105,7 @@ func (c *Commands) showOutput(todo action.Action) tea.Cmd {
 	}
 
 	j.Output = action.InWindow
-	j.OnEnd = async.Change(func() {
+	j.OnEnd = screen.Change(func() {
 		if len(j.Lines) == 1 && !j.Changes() && c.Screen.Overlay == nil { // that line is the answer
 			c.Lab.Actions.ShowOutput(j)
 		}

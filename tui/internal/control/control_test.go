@@ -11,12 +11,11 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/judge/experiment"
-	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/trylist"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
 	"github.com/ddsctl/ddsctl/tui/internal/feed"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
@@ -135,7 +134,7 @@ func settle(cmds ...tea.Cmd) {
 		switch msg := cmd().(type) {
 		case tea.BatchMsg:
 			settle(msg...)
-		case async.Result:
+		case screen.Result:
 			settle(msg())
 		}
 	}

@@ -10,11 +10,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/trylist"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
 	"github.com/ddsctl/ddsctl/tui/internal/feed"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
@@ -224,7 +223,7 @@ func (d *Design) Follow(s telemetry.Snapshot) tea.Cmd {
 		}
 		return d.home.Open(d.ctx, project)
 	}
-	return async.Run(reopen, func(s *port.Session, _ error) tea.Cmd { // after an error, the next event tries again
+	return screen.RunAsync(reopen, func(s *port.Session, _ error) tea.Cmd { // after an error, the next event tries again
 		d.checking = false
 		return d.adopt(s)
 	})

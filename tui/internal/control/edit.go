@@ -7,10 +7,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/trylist"
+	"github.com/ddsctl/ddsctl/labs/trylist"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/internal/terminal"
 )
 
@@ -114,6 +114,6 @@ func (d *Design) UndoEdit() (j *action.Job, failed bool) {
 	}
 
 	j = d.jobFor(*d.lastEdit.undo)
-	j.OnEnd = async.Change(func() { d.drafts = nil }) // the restored file would count as a save
+	j.OnEnd = screen.Change(func() { d.drafts = nil }) // the restored file would count as a save
 	return j, d.lastEdit.failed
 }

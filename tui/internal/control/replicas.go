@@ -8,7 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
 // Replicas returns the number of replicas that a service has once all changes have finished.
@@ -26,7 +26,7 @@ func (a *Actions) Replicas(service string) int {
 func (a *Actions) Scale(service string, by int) tea.Cmd {
 	from := a.Replicas(service)
 	j := &action.Job{Action: action.NewScale(a.Lines(), service, from, from+by)}
-	j.OnEnd = async.Change(func() {
+	j.OnEnd = screen.Change(func() {
 		if by > 0 && j.Err == nil {
 			a.added = addedReplica{service, from + by, j.Ended}
 		}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
 // ActionOf returns the action of an entry with a command.
@@ -90,7 +90,7 @@ func (a *Actions) toggle(change action.Change, e format.Try) tea.Cmd {
 	}
 
 	j := a.undoJob(change, e, now)
-	j.OnEnd = async.Change(func() {
+	j.OnEnd = screen.Change(func() {
 		if j.Err == nil {
 			a.forget(func(u *undoable) bool { return u.Entry.Run == e.Run && u.Done })
 		}

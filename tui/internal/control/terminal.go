@@ -7,10 +7,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/tui/act"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
-	"github.com/ddsctl/ddsctl/tui/internal/recent"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/internal/terminal"
 )
 
@@ -30,7 +30,7 @@ func (a *Actions) inTerminal(command act.Act) tea.Cmd {
 			a.screen.Note = command.Command() + ": " + err.Error()
 		default:
 			j := &action.Job{Action: action.Plain{Act: command}, Done: true, Err: err}
-			for _, line := range recent.Last(strings.Split(printed, "\n"), action.KeptOutput) {
+			for _, line := range screen.KeepLast(strings.Split(printed, "\n"), action.KeptOutput) {
 				j.Lines = append(j.Lines, cell.Sanitize(line))
 			}
 			a.ShowOutput(j)

@@ -8,7 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
 // undoable is a job on the undo stack.
@@ -108,7 +108,7 @@ func (a *Actions) revert(u *undoable) tea.Cmd {
 	submit := func() tea.Cmd {
 		j := a.undoJob(u.change, u.Entry, a.since(u))
 		if j != nil {
-			j.OnEnd = async.Change(func() {
+			j.OnEnd = screen.Change(func() {
 				if j.Err != nil && !j.Redesigns() { // u first undoes the others, which may be in the way
 					a.undo = slices.Insert(a.undo, 0, u)
 				}

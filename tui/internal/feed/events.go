@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/internal/recent"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
@@ -66,7 +66,7 @@ func (f *Feed) Report(severity, text string) {
 // addEvent adds an event to the timeline and, unless the display is paused, to the list.
 func (f *Feed) addEvent(e telemetry.Event) {
 	t := &f.timeline
-	t.events = recent.Last(append(t.events, e), kept(keptEvents, f.readers.events))
+	t.events = screen.KeepLast(append(t.events, e), kept(keptEvents, f.readers.events))
 	if !t.paused {
 		f.Events = t.events
 		hold(f.readers.events, e)
@@ -80,12 +80,12 @@ func (f *Feed) Log(lines []pane.LogLine) {
 		if l.Time.IsZero() {
 			l.Time = now
 		}
-		t.lines = recent.Last(append(t.lines, l), pastLines)
+		t.lines = screen.KeepLast(append(t.lines, l), pastLines)
 	}
 
 	if !t.paused {
 		hold(f.readers.lines, lines...)
-		f.Lines = recent.Last(t.lines, kept(keptLines, f.readers.lines))
+		f.Lines = screen.KeepLast(t.lines, kept(keptLines, f.readers.lines))
 	}
 }
 

@@ -12,11 +12,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/judge/moment"
-	"github.com/ddsctl/ddsctl/internal/judge/outcome"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/queues"
+	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 	"github.com/ddsctl/ddsctl/tui/history"
-	"github.com/ddsctl/ddsctl/tui/internal/align"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/record"
@@ -30,7 +29,7 @@ type Moment struct {
 	Period   time.Duration
 	History  *history.History
 	Memory   *topology.Memory
-	Outcome  outcome.Tracker
+	Outcome  queues.Tracker
 	Events   []telemetry.Event
 	Lines    []pane.LogLine
 }
@@ -146,7 +145,7 @@ func (f *Feed) absorb(s telemetry.Snapshot, shown func(telemetry.Snapshot) telem
 	if shown != nil {
 		s = shown(s)
 	}
-	f.Snapshot, f.Period = align.Snapshot(s, f.timeline.shown)
+	f.Snapshot, f.Period = AlignSnapshot(s, f.timeline.shown)
 	f.Memory.UpdateWith(s, f.Snapshot)
 	f.Outcome.Add(s)
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/tui/internal/port"
-	"github.com/ddsctl/ddsctl/tui/synth"
+	"github.com/ddsctl/ddsctl/tui/internal/synth"
 )
 
 func TestANewSessionIsShownOnceItMeasuresTheTraffic(t *testing.T) {

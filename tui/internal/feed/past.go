@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/history"
 	"github.com/ddsctl/ddsctl/tui/topology"
@@ -57,5 +57,5 @@ func (f *Feed) markGap(seen time.Time) {
 	if t := &f.timeline; len(t.all) > 0 {
 		t.gaps = append(t.gaps, t.all[len(t.all)-1].Time)
 	}
-	f.Report("info", "not watched for "+figure.Duration(now.Sub(seen)))
+	f.Report("info", "not watched for "+numfmt.Duration(now.Sub(seen)))
 }

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/base/text/quote"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -50,7 +50,7 @@ func (s Selection) Title() string {
 		title += " of " + s.target()
 	}
 	if s.Slower > 0 {
-		title += " that took " + figure.Seconds(s.Slower.Seconds()) + " or more"
+		title += " that took " + numfmt.Seconds(s.Slower.Seconds()) + " or more"
 	}
 	return title
 }
@@ -95,5 +95,5 @@ func (f *Feed) MissingRequests(selected Selection, snapshots []telemetry.Snapsho
 		return why
 	}
 	return fmt.Sprintf("the dashboard keeps only %s of this lab's requests; for all of them, run: ddsctl tap %s",
-		figure.Percent(float64(kept)/float64(kept+omitted)), quote.Word(selected.target()))
+		numfmt.Percent(float64(kept)/float64(kept+omitted)), quote.Word(selected.target()))
 }

@@ -6,11 +6,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 	"github.com/ddsctl/ddsctl/tui/history"
-	"github.com/ddsctl/ddsctl/tui/internal/align"
-	"github.com/ddsctl/ddsctl/tui/internal/recent"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
@@ -64,7 +63,7 @@ func (f *Feed) PauseBefore(t time.Time) {
 func (f *Feed) Present() {
 	if t := &f.timeline; t.paused && t.replay == nil {
 		f.seek(len(t.all) - 1)
-		t.paused, f.Events, f.Lines = false, t.events, recent.Last(t.lines, keptLines)
+		t.paused, f.Events, f.Lines = false, t.events, screen.KeepLast(t.lines, keptLines)
 	}
 }
 
@@ -102,7 +101,7 @@ func (f *Feed) seek(at int) {
 	at = min(max(at, 0), len(t.all)-1)
 	t.paused, t.shown = true, t.all[:at+1]
 
-	f.Snapshot, f.Period = align.Snapshot(t.all[at], t.shown)
+	f.Snapshot, f.Period = AlignSnapshot(t.all[at], t.shown)
 	f.History = history.New()
 	f.Memory.Reset()
 	for i := max(at+1-history.Keep, 0); i <= at; i++ {
@@ -138,7 +137,7 @@ func (f *Feed) rewindLists() {
 
 	f.Events = slices.DeleteFunc(slices.Clone(t.events), func(e telemetry.Event) bool { return e.Time.After(now) })
 	lines := slices.DeleteFunc(slices.Clone(t.lines), func(l pane.LogLine) bool { return l.Time.After(now) })
-	f.Lines = recent.Last(lines, keptLines)
+	f.Lines = screen.KeepLast(lines, keptLines)
 }
 
 // HasFaults reports whether a fault begins or ends in any of the Snapshots.

@@ -4,12 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/judge/lean"
-	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 	"github.com/ddsctl/ddsctl/tui/history"
-	"github.com/ddsctl/ddsctl/tui/internal/archive"
-	"github.com/ddsctl/ddsctl/tui/internal/recent"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/record"
 )
@@ -24,7 +22,7 @@ type timeline struct {
 	replay *record.Replay // nil unless all is a recording
 	paused bool
 	// archive has the single requests of a live lab, which its Snapshots in all and shown lack.
-	archive archive.Archive
+	archive Archive
 	// latest are the complete Snapshots with which the chart of a prediction begins.
 	latest []telemetry.Snapshot
 }
@@ -55,7 +53,7 @@ func (t *timeline) push(s telemetry.Snapshot, limit int) {
 		t.all = append(make([]telemetry.Snapshot, 0, len(t.all)+spareLength), t.all...)
 		t.archive.Keep(t.all, t.shown)
 	}
-	t.all = recent.Last(append(t.all, t.archive.Take(lean.Snapshot(s))), limit)
+	t.all = screen.KeepLast(append(t.all, t.archive.Take(telemetry.ForDrawing(s))), limit)
 	t.latest = slices.DeleteFunc(append(t.latest, s), func(old telemetry.Snapshot) bool {
 		return s.Time.Sub(old.Time).Abs() > LeadIn
 	})
@@ -104,7 +102,7 @@ func (f *Feed) Position() int { return f.timeline.position() }
 func (f *Feed) Complete() []telemetry.Snapshot { return f.timeline.latest }
 
 // Archive returns the single requests of a live lab.
-func (f *Feed) Archive() *archive.Archive { return &f.timeline.archive }
+func (f *Feed) Archive() *Archive { return &f.timeline.archive }
 
 // Since returns the Snapshots after a time, up to the moment on display.
 func (f *Feed) Since(t time.Time) []telemetry.Snapshot {
@@ -113,7 +111,7 @@ func (f *Feed) Since(t time.Time) []telemetry.Snapshot {
 
 // Unbroken returns up to n Snapshots before the moment on display, with their requests and without a gap.
 func (f *Feed) Unbroken(n int) []telemetry.Snapshot {
-	past := f.timeline.archive.Whole(recent.Last(f.timeline.shown, n)...)
+	past := f.timeline.archive.Whole(screen.KeepLast(f.timeline.shown, n)...)
 	for _, gap := range f.timeline.gaps {
 		i := slices.IndexFunc(past, func(s telemetry.Snapshot) bool { return s.Time.Equal(gap) })
 		if i+1 < len(past) {

@@ -6,7 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/tui/internal/async"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
 // Binding connects a key with what it does at the moment.
@@ -22,7 +22,7 @@ type Binding struct {
 func Run(key *Key, do func() tea.Cmd) Binding { return Binding{key: key, do: do, needs: key.Needs} }
 
 // On binds a key to a function that only changes the state.
-func On(key *Key, do func()) Binding { return Run(key, async.Change(do)) }
+func On(key *Key, do func()) Binding { return Run(key, screen.Change(do)) }
 
 // If leaves the key to later bindings unless a condition holds.
 func (b Binding) If(condition bool) Binding {

@@ -1,6 +1,6 @@
 package keymap
 
-import "github.com/ddsctl/ddsctl/internal/draw/cell"
+import "github.com/ddsctl/ddsctl/lib/draw/cell"
 
 // Motion is a move of the selection or of the scroll position.
 type Motion struct {

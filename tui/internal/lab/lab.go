@@ -9,11 +9,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	drawn "github.com/ddsctl/ddsctl/internal/judge/diagram"
-	"github.com/ddsctl/ddsctl/internal/judge/mark"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	drawn "github.com/ddsctl/ddsctl/scenarios/diagram"
+	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
 	"github.com/ddsctl/ddsctl/tui/internal/control"
 	"github.com/ddsctl/ddsctl/tui/internal/feed"
 	"github.com/ddsctl/ddsctl/tui/internal/lesson"
@@ -178,7 +177,7 @@ func (l *Lab) Restudy() tea.Cmd {
 	}
 
 	load := func() ([]pane.Exercise, error) { return study.Exercises(l.services.Context) }
-	return async.Run(load, func(exercises []pane.Exercise, _ error) tea.Cmd {
+	return screen.RunAsync(load, func(exercises []pane.Exercise, _ error) tea.Cmd {
 		if exercises != nil {
 			l.Study.Exercises = exercises
 		}
@@ -193,7 +192,7 @@ func (l *Lab) Data() pane.Data {
 	s := drawn.WithMissing(f.Snapshot)
 	s.Nodes = slices.Clone(s.Nodes)
 	for i, n := range s.Nodes {
-		s.Nodes[i].Health = mark.HealthWith(mark.Kind(f.Memory.Strains()[n.Name].Word), n.Health)
+		s.Nodes[i].Health = symptom.HealthWith(symptom.Kind(f.Memory.Strains()[n.Name].Word), n.Health)
 	}
 	if len(l.services.Queue.Running()) > 0 {
 		s.Project = ""

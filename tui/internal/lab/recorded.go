@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/draw/card"
-	"github.com/ddsctl/ddsctl/internal/judge/moment"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/draw/card"
+	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 )
 
 // Recorded is the lesson that a replay follows.

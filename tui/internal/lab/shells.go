@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/tui/internal/async"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
@@ -32,7 +32,7 @@ func (l *Lab) findShells() tea.Cmd {
 				found[id] = has
 			}
 		}
-		return async.Change(func() { maps.Copy(l.shells, found) })
+		return screen.Change(func() { maps.Copy(l.shells, found) })
 	}
 }
 

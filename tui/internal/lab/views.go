@@ -4,11 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/draw/card"
-	"github.com/ddsctl/ddsctl/internal/judge/moment"
-	"github.com/ddsctl/ddsctl/internal/judge/period"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/tui/internal/archive"
+	"github.com/ddsctl/ddsctl/lib/draw/card"
+	"github.com/ddsctl/ddsctl/scenarios/judge/period"
+	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
+	"github.com/ddsctl/ddsctl/tui/internal/feed"
 	"github.com/ddsctl/ddsctl/tui/internal/mechanism"
 )
 
@@ -18,7 +18,7 @@ type Views struct {
 	Chosen int // on the first page; len(All) means none
 }
 
-func newViews(declared []format.View, requests *archive.Archive) (v Views) {
+func newViews(declared []format.View, requests *feed.Archive) (v Views) {
 	for _, d := range declared {
 		view := mechanism.New(d)
 		view.Archive = requests

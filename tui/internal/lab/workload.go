@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	drawn "github.com/ddsctl/ddsctl/internal/judge/diagram"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	drawn "github.com/ddsctl/ddsctl/scenarios/diagram"
 )
 
 // Workload is the workload whose results the panels show.

@@ -11,11 +11,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/draw/card"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/draw/card"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
 	"github.com/ddsctl/ddsctl/tui/internal/feed"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
@@ -40,7 +39,7 @@ type Lesson struct {
 	status    atomic.Pointer[string] // it changes too often for messages
 	interrupt func()
 	answer    chan string
-	out       chan async.Result
+	out       chan screen.Result
 	cancel    context.CancelFunc
 }
 
@@ -74,7 +73,7 @@ func New() *Lesson {
 func (l *Lesson) Running() bool { return l != nil && !l.Over }
 
 // Next returns a command that delivers the changes of the lesson.
-func (l *Lesson) Next() tea.Cmd { return async.Each(l.out) }
+func (l *Lesson) Next() tea.Cmd { return screen.EachAsync(l.out) }
 
 // Cancel ends the lesson.
 func (l *Lesson) Cancel() { l.cancel() }

@@ -10,8 +10,8 @@ import (
 	"charm.land/bubbles/v2/textinput"
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
 // LineEditor is what the prompt of a lesson has in common with that of a shell: history, completion and pasted lines.
@@ -120,7 +120,7 @@ func (l *LineEditor) Complete(ddsctl func(args []string) []string) tea.Cmd {
 		if len(found) == 0 {
 			found = filesFrom(word)
 		}
-		return async.Change(func() { l.extend(line, word, found) })
+		return screen.Change(func() { l.extend(line, word, found) })
 	}
 }
 

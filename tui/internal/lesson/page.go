@@ -10,16 +10,15 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/draw/card"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/draw/sequence"
-	"github.com/ddsctl/ddsctl/internal/judge/moment"
+	"github.com/ddsctl/ddsctl/lib/draw/card"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/sequence"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
 	"github.com/ddsctl/ddsctl/tui/internal/feed"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
-	"github.com/ddsctl/ddsctl/tui/internal/recent"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/internal/terminal"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
@@ -48,13 +47,13 @@ func newPage(ctx context.Context, l *Lesson, host Host, home port.Home) *page {
 	}
 	p.progress.OnLine = func(line string) {
 		line = strings.TrimSpace(cell.Sanitize(line))
-		p.tell(func(l *Lesson) { l.Finished = recent.Last(append(l.Finished, line), action.KeptOutput) })
+		p.tell(func(l *Lesson) { l.Finished = screen.KeepLast(append(l.Finished, line), action.KeptOutput) })
 	}
 	p.progress.OnStatus = func(string) { p.tell(func(*Lesson) {}) } // redraws
 	return p
 }
 
-func (p *page) send(change async.Result) {
+func (p *page) send(change screen.Result) {
 	select {
 	case p.lesson.out <- change:
 	case <-p.ctx.Done():
@@ -62,7 +61,7 @@ func (p *page) send(change async.Result) {
 }
 
 // tell sends a change that starts no further work.
-func (p *page) tell(change func(*Lesson)) { p.send(async.Change(func() { change(p.lesson) })) }
+func (p *page) tell(change func(*Lesson)) { p.send(screen.Change(func() { change(p.lesson) })) }
 
 // feed may only be called on the dashboard's goroutine.
 func (p *page) feed() *feed.Feed { return p.host.Stage().Watched() }

@@ -6,11 +6,11 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/draw/card"
-	"github.com/ddsctl/ddsctl/internal/judge/moment"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
+	"github.com/ddsctl/ddsctl/lib/draw/card"
+	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 	"github.com/ddsctl/ddsctl/tui/internal/feed"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
 // Stage is the lab on display, as a lesson uses it.
@@ -74,7 +74,7 @@ func (p *Player) Play(s *port.Session) tea.Cmd {
 	}
 
 	ctx, cancel := context.WithCancel(p.ctx)
-	l.out, l.cancel = make(chan async.Result, 64), cancel
+	l.out, l.cancel = make(chan screen.Result, 64), cancel
 	p.Put(project, l)
 	shown := newPage(ctx, l, p.host, home)
 	p.wg.Go(func() {

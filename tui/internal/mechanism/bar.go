@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/labs/series"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 )
 
 // piece is a section of a bar.
@@ -111,15 +111,15 @@ func fitRows[Row any](rows []Row, room int, severity func(Row) int) ([]Row, []re
 		}
 		rows = slices.Delete(rows, least, least+1)
 	}
-	text := "and " + figure.ExactCount(float64(left)) + " more"
+	text := "and " + numfmt.ExactCount(float64(left)) + " more"
 	if failing > 0 {
-		return rows, []remark{{text + ", " + figure.ExactCount(float64(failing)) + " with failures", cell.Bad}}
+		return rows, []remark{{text + ", " + numfmt.ExactCount(float64(failing)) + " with failures", cell.Bad}}
 	}
 	return rows, []remark{{text, cell.Warn}}
 }
 
 // withUnit formats a value in a unit that a lab has declared.
-func withUnit(value float64, unit string) string { return figure.WithUnit(value, cell.Sanitize(unit)) }
+func withUnit(value float64, unit string) string { return numfmt.WithUnit(value, cell.Sanitize(unit)) }
 
 // brief formats a value without a word as its unit, which would only be repeated.
 func brief(value float64, unit string) string {
@@ -127,9 +127,9 @@ func brief(value float64, unit string) string {
 		return withUnit(value, unit)
 	}
 	if strings.HasSuffix(unit, "/s") {
-		return figure.Rate(value)
+		return numfmt.Rate(value)
 	}
-	return figure.ExactCount(value)
+	return numfmt.ExactCount(value)
 }
 
 // has reports whether one of the view's series is of a kind.
@@ -164,5 +164,5 @@ func (v *View) averaged() time.Duration {
 }
 
 func ago(now, then time.Time) string {
-	return figure.Duration(now.Sub(then).Round(time.Second)) + " ago"
+	return numfmt.Duration(now.Sub(then).Round(time.Second)) + " ago"
 }

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/labs/series"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 )
 
 const (

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/labs/series"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -230,7 +230,7 @@ func (a timeAxis) draw(r cell.Region, past history) {
 		text string
 		ink  cell.Ink
 	}
-	events := []event{{0, figure.Duration(a.span.Round(time.Second)) + " ago", cell.Dim}}
+	events := []event{{0, numfmt.Duration(a.span.Round(time.Second)) + " ago", cell.Dim}}
 	for i, t := range past[1:] {
 		for _, f := range t.faults {
 			if !slices.ContainsFunc(past[i].faults, func(g telemetry.Fault) bool { return g.ID == f.ID }) {

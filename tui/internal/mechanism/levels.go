@@ -4,7 +4,7 @@ import (
 	"math"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 )
 
 const (

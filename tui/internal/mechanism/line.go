@@ -3,7 +3,7 @@ package mechanism
 import (
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 )
 
 // line is one row of a picture with bars.

@@ -10,8 +10,8 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/labs/series"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 )
 
 // look is the appearance of a part. Its fill distinguishes it from its neighbours without colours.

@@ -14,19 +14,19 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/series"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/internal/archive"
+	"github.com/ddsctl/ddsctl/tui/internal/feed"
 )
 
 // View turns Snapshots into pictures. It remembers what it has read from each Snapshot.
 type View struct {
 	format.View
 	// Archive has the requests that were taken from the Snapshots. It may be nil.
-	Archive *archive.Archive
+	Archive *feed.Archive
 
 	series  []placed
 	palette *palette
@@ -162,7 +162,7 @@ func (v *View) compose(recent []telemetry.Snapshot, past history) Picture {
 	measured, why := past.lastMeasured()
 	p := v.present(measured)
 	if period := v.covered(); p.Aside == "" && period > 0 && v.before.IsZero() { // the header has a period of its own
-		p.Aside = "last " + figure.Duration(min(period, past.length()))
+		p.Aside = "last " + numfmt.Duration(min(period, past.length()))
 	}
 	if len(measured) < len(past) {
 		p.Aside = "as it was " + ago(past.now().time, measured.now().time)

@@ -6,9 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/chatter"
-	"github.com/ddsctl/ddsctl/internal/judge/cancel"
-	"github.com/ddsctl/ddsctl/internal/series"
+	"github.com/ddsctl/ddsctl/labs/series"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -143,10 +142,10 @@ func (v *View) requests(recent []telemetry.Snapshot, from, to time.Time) (select
 			continue
 		}
 		s.Exchanges = v.Archive.Requests(s)
-		cancelled := cancel.Among(s.Exchanges)
+		cancelled := telemetry.CancelledAmong(s.Exchanges)
 		for _, e := range s.Exchanges {
 			left := slices.ContainsFunc(v.Request.Without, func(name string) bool { return is(e.To, name) })
-			if !left && !e.Blocking && !chatter.Is(e.Operation) {
+			if !left && !e.Blocking && !reqkind.IsBackground(e.Operation) {
 				c := &call{Exchange: e, cancelled: cancelled(e)}
 				c.Failed = e.Failed && !c.cancelled
 				all = append(all, c)

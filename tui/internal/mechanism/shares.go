@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 )
 
 // shares draws each row as a whole that its parts divide. If that has changed, the earlier division is above it.
@@ -79,7 +79,7 @@ func (v *View) divided(name string, r *row, holes []piece) line {
 		whole += hole.size
 	}
 	for _, a := range r.amounts {
-		share := figure.Percent(a.value / whole)
+		share := numfmt.Percent(a.value / whole)
 		labels := []string{a.part + " " + share, a.part, shortName(a.part)}
 		l.pieces = append(l.pieces, piece{a.value, v.palette.looks[a.part], a.part, labels})
 	}

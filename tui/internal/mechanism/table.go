@@ -9,13 +9,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/judge/diagram"
-	"github.com/ddsctl/ddsctl/internal/judge/period"
-	"github.com/ddsctl/ddsctl/internal/judge/summary"
-	"github.com/ddsctl/ddsctl/internal/series"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/series"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/diagram"
+	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 )
 
 // placed is a query with the names of the places of its numbers.
@@ -199,7 +198,7 @@ func (v *View) read(recent []telemetry.Snapshot) history {
 
 	for i, s := range recent {
 		if merges && v.tables[s.Time.UnixNano()] == nil {
-			s = summary.Snapshot(recent[min(len(period.Until(recent, s.Time.Add(-v.covered()))), i) : i+1])
+			s = period.SummarySnapshot(recent[min(len(period.Until(recent, s.Time.Add(-v.covered()))), i) : i+1])
 		}
 		past[i] = v.tableOf(s)
 		kept[s.Time.UnixNano()] = past[i]

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -126,7 +126,7 @@ func (t *track) name() string {
 // result sums up the calls of a track.
 func (t *track) result() remark {
 	failed, longest := t.failures(), t.longest()
-	took := figure.Seconds(longest.Duration.Seconds())
+	took := numfmt.Seconds(longest.Duration.Seconds())
 	switch {
 	case t.others > 0 && failed > 0:
 		return remark{fmt.Sprintf("≤ %s, %d ✗", took, failed), cell.Bad}

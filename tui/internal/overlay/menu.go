@@ -8,8 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/faultword"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/tui/act"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
@@ -52,8 +51,8 @@ func menuRowOf(a act.Act) menuRow {
 	}
 	spec, _ := fault.Parse(a.Args[2:]) // the lab's name may count as an invalid target
 	row.label, _, _ = strings.Cut(a.Title, " --")
-	row.about = faultword.Describe(spec.Kind, a.Args[len(a.Args)-1], spec.Params)
-	row.names = append([]string{spec.Kind}, faultword.Synonyms(spec.Kind)...)
+	row.about = fault.DescribeKind(spec.Kind, a.Args[len(a.Args)-1], spec.Params)
+	row.names = append([]string{spec.Kind}, fault.Synonyms(spec.Kind)...)
 	return row
 }
 

@@ -6,8 +6,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
@@ -68,7 +68,7 @@ func (o *output) Draw(r cell.Region) {
 	lines, spinner := o.job.Report(), string(o.screen.Spinner())
 	state := "esc: close   y: copy"
 	if !o.job.Done {
-		state = spinner + " " + figure.Duration(o.screen.Now().Sub(o.job.Started)) + "  esc: hide  X: stop"
+		state = spinner + " " + numfmt.Duration(o.screen.Now().Sub(o.job.Started)) + "  esc: hide  X: stop"
 	}
 
 	wide := max(cell.Width(o.title)+cell.Width(state)+12, 50)

@@ -4,7 +4,7 @@ import (
 	"context"
 	"io"
 
-	"github.com/ddsctl/ddsctl/internal/draw/sequence"
+	"github.com/ddsctl/ddsctl/lib/draw/sequence"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )

@@ -3,7 +3,7 @@ package screen
 import (
 	"github.com/charmbracelet/colorprofile"
 
-	"github.com/ddsctl/ddsctl/internal/draw/theme"
+	"github.com/ddsctl/ddsctl/lib/draw/theme"
 )
 
 // Look is the theme, and what it is chosen from.

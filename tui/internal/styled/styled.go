@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/judge/outcome"
-	"github.com/ddsctl/ddsctl/internal/trylist"
+	"github.com/ddsctl/ddsctl/labs/trylist"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/scenarios/judge/queues"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
@@ -102,7 +102,7 @@ func ErrorInk(share float64) cell.Ink {
 }
 
 // OutcomeInk returns the colour for a figure of a lab's outcome.
-func OutcomeInk(f outcome.Figure) cell.Ink {
+func OutcomeInk(f queues.Figure) cell.Ink {
 	if f.Alarming {
 		return cell.Bad
 	}
@@ -118,4 +118,4 @@ func Sign(l trylist.Line) (string, cell.Ink) {
 }
 
 // Period names the time that figures cover: "last 3s".
-func Period(length time.Duration) string { return "last " + figure.Duration(length) }
+func Period(length time.Duration) string { return "last " + numfmt.Duration(length) }

@@ -6,7 +6,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/termmode"
+	"github.com/ddsctl/ddsctl/lib/terminal"
 )
 
 // grace is the time that a program gets to end after Ctrl-C, or to take the terminal back from a command of its own.
@@ -53,9 +53,9 @@ func watchSettings(in io.Reader) (unchanged func() bool) {
 	}
 
 	fd := file.Fd()
-	before, _ := termmode.Of(fd) // without a terminal, the second call fails too
+	before, _ := terminal.ModeOf(fd) // without a terminal, the second call fails too
 	return func() bool {
-		now, isTerminal := termmode.Of(fd)
+		now, isTerminal := terminal.ModeOf(fd)
 		return isTerminal && now == before
 	}
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/term"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
+	"github.com/ddsctl/ddsctl/lib/ostest"
 )
 
 func TestOnlyACtrlCAfterTheWarningEndsAProgram(t *testing.T) {

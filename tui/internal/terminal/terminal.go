@@ -17,9 +17,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/ctrlc"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/terminal"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
 // Run returns a command that runs a process on the terminal, and calls then when the dashboard has it back. awaited
@@ -75,7 +75,7 @@ type loan struct {
 
 func (l *loan) command(then func(error) tea.Cmd) tea.Cmd {
 	return tea.Exec(l, func(err error) tea.Msg {
-		return async.Result(func() tea.Cmd { return tea.Batch(tea.ClearScreen, then(err)) })
+		return screen.Result(func() tea.Cmd { return tea.Batch(tea.ClearScreen, then(err)) })
 	})
 }
 
@@ -83,7 +83,7 @@ func (l *loan) Run() error {
 	fmt.Fprintf(l.out, "Waiting for %s.\nCtrl-C returns to the dashboard, unless the program takes that key.\n",
 		cell.Sanitize(l.awaited))
 
-	if interrupted, err := ctrlc.Lend(l.runWatched); !interrupted {
+	if interrupted, err := terminal.LendCtrlC(l.runWatched); !interrupted {
 		return err
 	}
 	return nil

@@ -22,7 +22,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
 // Most is the maximum length of a response line, in bytes.

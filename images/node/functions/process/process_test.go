@@ -16,8 +16,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/ostest"
-	"github.com/ddsctl/ddsctl/internal/base/system/property"
+	"github.com/ddsctl/ddsctl/lib/ostest"
+	"github.com/ddsctl/ddsctl/lib/property"
 )
 
 // behaviour makes this test's own executable act as a function, with the behaviour that the variable selects.

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/property"
+	"github.com/ddsctl/ddsctl/lib/property"
 )
 
 // clock is a clock that the test controls.

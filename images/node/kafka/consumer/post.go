@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/images/node/kafka"
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
 // postTimeout limits the wait for a response. It is long, because a client that gives up on a slow response sends the

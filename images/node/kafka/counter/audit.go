@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/images/node/kafka/numbers"
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
 // AuditOptions configures an Audit.

@@ -17,7 +17,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/ddsctl/ddsctl/images/node/kafka"
-	"github.com/ddsctl/ddsctl/internal/base/system/property"
+	"github.com/ddsctl/ddsctl/lib/property"
 )
 
 // waitTimeout limits what a test waits for on a busy machine.

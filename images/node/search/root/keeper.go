@@ -15,7 +15,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/images/node/search/index"
 	"github.com/ddsctl/ddsctl/images/node/search/leaf"
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
 // keeper finds the leaves, and ensures that each holds its part.

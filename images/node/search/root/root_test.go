@@ -22,7 +22,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/images/node/search/index"
 	"github.com/ddsctl/ddsctl/images/node/search/leaf"
-	"github.com/ddsctl/ddsctl/internal/base/system/property"
+	"github.com/ddsctl/ddsctl/lib/property"
 )
 
 // verses returns a corpus of 60 documents with a small vocabulary.

@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/images/node/workqueue/api"
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
 // Job is an attempt to process an item.

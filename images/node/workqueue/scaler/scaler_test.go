@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/property"
+	"github.com/ddsctl/ddsctl/lib/property"
 )
 
 const some = "queue: http://queue\nworkers: [http://worker]\n"

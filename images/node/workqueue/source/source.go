@@ -24,7 +24,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/api"
-	"github.com/ddsctl/ddsctl/internal/base/files/wholefile"
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
 )
 
 // ErrKnown means that an item with this name already exists. ErrFull means that the maximum number of items is reached.
@@ -95,7 +95,7 @@ func (s *Source) Add(name string, data []byte) (string, error) {
 		}
 		break
 	}
-	if err := wholefile.Put(filepath.Join(s.folder, name), 0o600, data); err != nil {
+	if err := atomicfile.Put(filepath.Join(s.folder, name), 0o600, data); err != nil {
 		return "", fmt.Errorf("source: %w", err)
 	}
 	s.had++

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/images/node/workqueue/api"
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
 // errGone means that the lease has expired.

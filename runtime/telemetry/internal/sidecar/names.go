@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -84,7 +84,7 @@ func (s *space) listener(port uint16, used bool) string {
 
 // Loopback names the links and exchanges in a report about the loopback interface of a node's namespace. It leaves
 // out those whose ends are unknown, and those within one container.
-func (n *Names) Loopback(node string, r requests.Report) requests.Report {
+func (n *Names) Loopback(node string, r linkreport.Report) linkreport.Report {
 	links, exchanges := r.Links, r.Exchanges
 	r.Links, r.Exchanges = nil, nil
 	s := n.spaces[n.owner(node)]

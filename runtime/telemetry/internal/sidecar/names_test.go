@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
@@ -59,8 +59,8 @@ var now = time.Unix(1000, 0)
 // local returns the names that requests to a port of the loopback interface get, or "".
 func local(t *testing.T, n *Names, port uint16, sent uint64) string {
 	t.Helper()
-	r := n.Loopback("app", requests.Report{Time: now, Period: time.Second, Exchanges: []telemetry.Exchange{{Port: port}},
-		Links: []requests.Link{{Link: wire.Link{Port: port, Protocol: "tcp"}, Counts: telemetry.Counts{Sent: sent}}}})
+	r := n.Loopback("app", linkreport.Report{Time: now, Period: time.Second, Exchanges: []telemetry.Exchange{{Port: port}},
+		Links: []linkreport.Link{{Link: wire.Link{Port: port, Protocol: "tcp"}, Counts: telemetry.Counts{Sent: sent}}}})
 	require.Len(t, r.Exchanges, len(r.Links))
 	if len(r.Links) == 0 {
 		return ""

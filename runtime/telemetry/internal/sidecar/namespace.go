@@ -59,7 +59,7 @@ const (
 	helperPids   = 64
 )
 
-// Helper returns the container that reads the namespace's loopback interface and serves requests.Method on its standard
+// Helper returns the container that reads the namespace's loopback interface and serves linkreport.Method on its standard
 // streams. It has no labels of the project, so it is not a node, and neither plans nor Docker Compose see it.
 func (n Namespace) Helper(image string) engine.ContainerSpec {
 	var s types.ServiceConfig

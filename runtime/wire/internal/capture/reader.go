@@ -14,7 +14,7 @@ import (
 
 	"github.com/gopacket/gopacket/afpacket"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/track"
@@ -80,9 +80,9 @@ func (r *Reader) UsualType(server netip.AddrPort, operation string) string {
 	return r.session.tracker.UsualType(server, operation)
 }
 
-// Stream implements requests.Method. The first stream opens the socket, in the network namespace of the calling thread.
+// Stream implements linkreport.Method. The first stream opens the socket, in the network namespace of the calling thread.
 // While emit blocks, the next report covers a longer period.
-func (r *Reader) Stream(ctx context.Context, ask requests.Ask, emit func(any) error) error {
+func (r *Reader) Stream(ctx context.Context, ask linkreport.Ask, emit func(any) error) error {
 	if ask.Interval < 0 {
 		return errors.New("requests: a negative interval")
 	}
@@ -108,7 +108,7 @@ func (r *Reader) Stream(ctx context.Context, ask requests.Ask, emit func(any) er
 	}
 }
 
-func (r *Reader) join(ask requests.Ask) (*session, *stream, error) {
+func (r *Reader) join(ask linkreport.Ask) (*session, *stream, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.session
@@ -226,7 +226,7 @@ func (s *session) advance(now time.Time, scope Scope) error {
 		}
 	}
 	if slices.ContainsFunc(s.streams, func(own *stream) bool { return !now.Before(own.due) }) {
-		report := requests.Report{Time: now, Period: now.Sub(s.counted), Links: s.tracker.Links(now)}
+		report := linkreport.Report{Time: now, Period: now.Sub(s.counted), Links: s.tracker.Links(now)}
 		s.counted = now
 		for _, own := range s.streams {
 			own.add(report)

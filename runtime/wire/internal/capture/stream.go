@@ -6,7 +6,7 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -18,21 +18,21 @@ const (
 
 // stream collects the next report for one receiver.
 type stream struct {
-	ask   requests.Ask
+	ask   linkreport.Ask
 	quota int
 	due   time.Time
 	ready chan struct{} // has an element while the report is due
 
-	report    requests.Report
+	report    linkreport.Report
 	exchanges []telemetry.Exchange // since the last counts
 	omitted   uint64
-	variety   requests.Variety
+	variety   linkreport.Variety
 }
 
-func newStream(ask requests.Ask, now time.Time) *stream {
+func newStream(ask linkreport.Ask, now time.Time) *stream {
 	ask.Interval = max(cmp.Or(ask.Interval, usualInterval), minInterval)
 	return &stream{
-		ask: ask, quota: ask.Quota(), due: now.Add(ask.Interval), ready: make(chan struct{}, 1), variety: requests.Variety{},
+		ask: ask, quota: ask.Quota(), due: now.Add(ask.Interval), ready: make(chan struct{}, 1), variety: linkreport.Variety{},
 	}
 }
 
@@ -61,7 +61,7 @@ func (s *stream) offer(e *telemetry.Exchange) {
 }
 
 // add extends the report by the counts of a period.
-func (s *stream) add(counts requests.Report) {
+func (s *stream) add(counts linkreport.Report) {
 	counts.Exchanges, counts.Omitted, s.exchanges, s.omitted = s.exchanges, s.omitted, nil, 0
 	clear(s.variety)
 	s.report = s.report.Then(counts).Limited(s.quota)
@@ -75,13 +75,13 @@ func (s *stream) add(counts requests.Report) {
 }
 
 // take returns the report and starts the next one.
-func (s *stream) take() requests.Report {
+func (s *stream) take() linkreport.Report {
 	select {
 	case <-s.ready: // it became due again before it was taken
 	default:
 	}
 	report := s.report
-	s.report = requests.Report{}
+	s.report = linkreport.Report{}
 	return report
 }
 

@@ -8,13 +8,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/track"
 )
 
 // idleSession returns a session without a socket, whose tracker never has to step.
-func idleSession(asks ...requests.Ask) *session {
+func idleSession(asks ...linkreport.Ask) *session {
 	start := time.Unix(1e9, 0)
 	s := &session{tracker: track.New(track.Options{}, start), counted: start}
 	for _, ask := range asks {
@@ -35,15 +35,15 @@ func (s *session) pass(t *testing.T, exchanges ...telemetry.Exchange) {
 }
 
 func TestOnlyAStreamThatAsksForTargetsGetsThem(t *testing.T) {
-	s := idleSession(requests.Ask{Tap: &telemetry.Tap{Limit: 10, Targets: true}},
-		requests.Ask{Tap: &telemetry.Tap{Limit: 10}})
+	s := idleSession(linkreport.Ask{Tap: &telemetry.Tap{Limit: 10, Targets: true}},
+		linkreport.Ask{Tap: &telemetry.Tap{Limit: 10}})
 	s.pass(t, telemetry.Exchange{Target: "/?key=secret"})
 	require.Equal(t, "/?key=secret", s.streams[0].take().Exchanges[0].Target)
 	require.Empty(t, s.streams[1].take().Exchanges[0].Target)
 }
 
 func TestTheLimitOfATapKeepsRareAndFailedRequests(t *testing.T) {
-	s := idleSession(requests.Ask{Interval: time.Second, Tap: &telemetry.Tap{Limit: 10}})
+	s := idleSession(linkreport.Ask{Interval: time.Second, Tap: &telemetry.Tap{Limit: 10}})
 	rare, failed := telemetry.Exchange{To: "rare"}, telemetry.Exchange{Failed: true}
 	s.pass(t, append(make([]telemetry.Exchange, 98), rare, failed)...)
 	report := s.streams[0].take()
@@ -52,7 +52,7 @@ func TestTheLimitOfATapKeepsRareAndFailedRequests(t *testing.T) {
 }
 
 func TestASlowStreamGetsALongerPeriodAndDelaysNoOther(t *testing.T) {
-	ask := requests.Ask{Interval: time.Second, Tap: &telemetry.Tap{Limit: 10}}
+	ask := linkreport.Ask{Interval: time.Second, Tap: &telemetry.Tap{Limit: 10}}
 	s := idleSession(ask, ask)
 	fast, slow := s.streams[0], s.streams[1]
 	for range 3 {
@@ -71,8 +71,8 @@ func TestASlowStreamGetsALongerPeriodAndDelaysNoOther(t *testing.T) {
 
 func TestStreamsHaveTheirOwnIntervalsAndTaps(t *testing.T) {
 	s := idleSession(
-		requests.Ask{Interval: time.Second},
-		requests.Ask{Interval: 2 * time.Second, Tap: &telemetry.Tap{Failed: true}},
+		linkreport.Ask{Interval: time.Second},
+		linkreport.Ask{Interval: 2 * time.Second, Tap: &telemetry.Tap{Failed: true}},
 	)
 	plain, tapped, failed := s.streams[0], s.streams[1], telemetry.Exchange{Failed: true}
 	s.pass(t, telemetry.Exchange{}, failed)

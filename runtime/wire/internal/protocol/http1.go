@@ -5,7 +5,7 @@ import (
 	"cmp"
 	"net/http"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/own"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 )
 
 // maxHTTPLine is the number of bytes of a line that are read. A longer request line loses its version.
@@ -89,7 +89,7 @@ func (p *http1) readRequest() error {
 		p.request.Trace = cmp.Or(p.request.Trace, traceID(name, value))
 		p.request.Key = cmp.Or(p.request.Key, idempotencyKey(name, value))
 		p.request.Blocking = p.request.Blocking || asksForStream(name, value)
-		p.request.Own = p.request.Own || own.IsMark(name, value)
+		p.request.Own = p.request.Own || reqkind.IsOwnMark(name, value)
 		return err
 	}
 	m.beginBody()

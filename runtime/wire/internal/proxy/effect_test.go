@@ -10,7 +10,7 @@ import (
 	"github.com/gomodule/redigo/redis"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/own"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
@@ -51,7 +51,7 @@ func TestAProbeThatAProxyPassesOnIsNoRequest(t *testing.T) {
 	rule := s.inject(t, wire.RequestFault{Action: wire.ActionError, Nth: 1})
 	probe, err := http.NewRequest(http.MethodGet, "http://"+s.address+"/", nil)
 	require.NoError(t, err)
-	probe.Header.Set("User-Agent", own.UserAgent)
+	probe.Header.Set("User-Agent", reqkind.OwnUserAgent)
 	response, err := s.client.Do(probe)
 	require.NoError(t, err)
 	response.Body.Close()

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/own"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
@@ -80,7 +80,7 @@ func peekHead(f *flow) (head, error) {
 			h.chunked = bytes.HasSuffix(bytes.ToLower(value), []byte("chunked"))
 		case isWord(name, "expect"):
 			h.expects = true
-		case own.IsMark(name, value):
+		case reqkind.IsOwnMark(name, value):
 			h.own = true
 		case isWord(name, "content-type"):
 			h.events = bytes.HasPrefix(value, []byte(eventStream))
@@ -172,7 +172,7 @@ func Skip(packet []byte, rules []*Rule) bool {
 	if len(words) != 3 || !strings.HasPrefix(words[2], "HTTP/1.") || bytes.Contains(rest, []byte(" HTTP/1.")) {
 		return false
 	}
-	if bytes.Contains(rest, []byte(": "+own.UserAgent+"\r\n")) {
+	if bytes.Contains(rest, []byte(": "+reqkind.OwnUserAgent+"\r\n")) {
 		return true
 	}
 	q := httpRequest("http", words[0], words[1])

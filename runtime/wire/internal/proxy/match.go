@@ -7,8 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/chatter"
-	"github.com/ddsctl/ddsctl/internal/base/requests/operation"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
@@ -16,7 +15,7 @@ import (
 // matches reports whether a request has the rule's operation.
 func (r *Rule) matches(q request) bool {
 	counts := r.fault.Nth > 0 || r.fault.First > 0
-	if counts && chatter.Is(q.operation) && !r.namesCheck(q.operation) {
+	if counts && reqkind.IsBackground(q.operation) && !r.namesCheck(q.operation) {
 		return false // a health check would use up the few requests that the user wants to break
 	}
 	if q.setsUp && (counts || r.fault.Action == wire.ActionDuplicate) && !r.namesSetUp() {
@@ -42,7 +41,7 @@ func (r *Rule) namesCheck(check string) bool {
 	}
 	words := strings.FieldsFunc(r.fault.Operation, func(c rune) bool { return !unicode.IsLetter(c) })
 	sibling := check[:strings.LastIndexByte(strings.TrimSuffix(check, "/"), '/')+1] + "other"
-	return slices.ContainsFunc(words, chatter.Is) || !r.operation.Matches(sibling)
+	return slices.ContainsFunc(words, reqkind.IsBackground) || !r.operation.Matches(sibling)
 }
 
 // whyForeign returns the reason why no request in a protocol can have the rule's operation, or "". The caller holds the
@@ -91,7 +90,7 @@ func (r *Rule) adviceFor(name string) string {
 // canBeSQL reports whether the rule's operation can be a verb, or a verb and a table.
 func (r *Rule) canBeSQL() bool {
 	verb, table, _ := strings.Cut(r.fault.Operation, " ")
-	pattern := operation.Compile(verb)
+	pattern := reqkind.CompilePattern(verb)
 	hasTable := func(v string) bool { return pattern.Matches(v) && protocol.UnseenName(v) != "" }
 	oneTable := !strings.Contains(table, " ") || strings.HasPrefix(table, "(")
 	verbs := protocol.Verbs()

@@ -4,7 +4,7 @@ import (
 	"context"
 	"encoding/binary"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
@@ -181,7 +181,7 @@ func (p *mysql) checkReadable(k mysqlPacket) error {
 	p.greets = false
 	switch {
 	case capabilities&mysqlTLS != 0:
-		return p.stopReading(func(r *Rule) { r.Unreadable(opaque.TLS, opaque.MySQLPort) })
+		return p.stopReading(func(r *Rule) { r.Unreadable(reqkind.TLS, reqkind.MySQLPort) })
 	case capabilities&mysqlCompression != 0:
 		return p.stopReading(func(r *Rule) { r.Unreadable(Compressed, 0) })
 	case !p.sure.Load() && protocol.IsCompressedMySQL(k.beginning):

@@ -9,8 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/opaque"
-	"github.com/ddsctl/ddsctl/internal/base/requests/operation"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
@@ -19,9 +18,9 @@ type Rule struct {
 	fault     wire.RequestFault
 	delay     time.Duration
 	share     float64
-	operation *operation.Pattern // nil selects all
-	byName    bool               // the operation has several words, so it can be a name such as "SELECT orders"
-	oneServer bool               // the target names one server, whose requests show which operations are possible
+	operation *reqkind.Pattern // nil selects all
+	byName    bool             // the operation has several words, so it can be a name such as "SELECT orders"
+	oneServer bool             // the target names one server, whose requests show which operations are possible
 	active    context.Context
 	heal      context.CancelFunc
 
@@ -40,7 +39,7 @@ func NewRule(f wire.Fault, seed uint64) *Rule {
 	r.active, r.heal = context.WithCancel(context.Background())
 	r.oneServer = len(f.To) == 1 && f.To[0] != wire.Any && !wire.IsPattern(f.To[0])
 	if r.fault.Operation != "" {
-		r.operation = operation.Compile(r.fault.Operation)
+		r.operation = reqkind.CompilePattern(r.fault.Operation)
 		r.byName = strings.Contains(r.fault.Operation, " ")
 	}
 	return r
@@ -72,8 +71,8 @@ func (r *Rule) Unreadable(protocol string, port uint16) {
 	switch err := r.fault.Check(protocol); {
 	case protocol == Compressed:
 		r.PassedOver(compressed)
-	case protocol == opaque.TLS:
-		r.PassedOver(err.Error() + ", or " + opaque.TurnOffTLS(port))
+	case protocol == reqkind.TLS:
+		r.PassedOver(err.Error() + ", or " + reqkind.TurnOffTLS(port))
 	case err != nil:
 		r.PassedOver(err.Error())
 	}

@@ -11,8 +11,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
-	"github.com/ddsctl/ddsctl/runtime/internal/drain"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
+	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 // This file takes the proxy out of all connections, before the wire ends.
@@ -20,7 +20,7 @@ import (
 // Event is the fate of a connection that cannot be handed back at once.
 type Event struct {
 	From, To netip.AddrPort
-	Fate     drain.Fate
+	Fate     wire.DrainFate
 }
 
 const (
@@ -36,7 +36,7 @@ const (
 // left at the limit. No link may have a fault, and the rules must still be in place.
 func (p *Proxy) Drain(ctx context.Context, limit time.Duration, report func(Event)) {
 	begin := time.Now()
-	fates := map[*connection]drain.Fate{}
+	fates := map[*connection]wire.DrainFate{}
 	for attempt := 1; ; attempt++ {
 		p.tidy(0)
 		left, waited := p.remaining(), time.Since(begin)
@@ -45,7 +45,7 @@ func (p *Proxy) Drain(ctx context.Context, limit time.Duration, report func(Even
 		}
 		overdue := waited >= limit && attempt >= minAttempts
 		for _, c := range left {
-			if was := fates[c]; was == "" || was == drain.Awaited {
+			if was := fates[c]; was == "" || was == wire.Awaited {
 				if fates[c] = c.leave(waited, overdue); fates[c] != was && fates[c] != "" {
 					report(Event{From: c.from, To: c.to, Fate: fates[c]})
 				}
@@ -70,7 +70,7 @@ func (p *Proxy) remaining() []*connection {
 }
 
 // leave resets the connection if its time has come. It returns "" if there is nothing to tell.
-func (c *connection) leave(waited time.Duration, overdue bool) drain.Fate {
+func (c *connection) leave(waited time.Duration, overdue bool) wire.DrainFate {
 	idle := !c.client.isClogged() && !c.server.isClogged() && !c.proxy.Busy()
 	paused := overdue || waited >= pause && min(c.client.silentFor(), c.server.silentFor()) >= pause
 	open := c.client.info().State == unix.BPF_TCP_ESTABLISHED // otherwise the caller does not use it again
@@ -80,12 +80,12 @@ func (c *connection) leave(waited time.Duration, overdue bool) drain.Fate {
 		c.cancel()
 	case idle && mustBeReset && (paused || waited >= pauseTimeout):
 		c.cancel()
-		return drain.ResetAltered
+		return wire.ResetAltered
 	case overdue:
 		c.cancel()
-		return drain.ResetBusy
+		return wire.ResetBusy
 	case waited >= 2*pause:
-		return drain.Awaited
+		return wire.Awaited
 	}
 	return ""
 }

@@ -17,13 +17,13 @@ import (
 
 	"golang.org/x/net/http2"
 
-	"github.com/ddsctl/ddsctl/internal/base/system/stoppable"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
+	"github.com/ddsctl/ddsctl/runtime/wire/internal/nfqueue"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/proxy"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/track"
-	"github.com/ddsctl/ddsctl/runtime/wire/queue"
 )
 
 // Table diverts the packets of connections to this machine's sockets. *nft.Table implements it.
@@ -66,7 +66,7 @@ type Proxy struct {
 	marks   *track.Marks
 	reader  Reader
 	log     *slog.Logger
-	gate    *queue.Gate
+	gate    *nfqueue.Gate
 	stop    context.CancelFunc
 	running sync.WaitGroup
 	dialing sync.Map // the addresses of the proxy's own connections
@@ -87,7 +87,7 @@ func Open(o Options) (*Proxy, error) {
 		connections: map[ends]*connection{}, senders: senders{},
 	}
 	var err error
-	if p.gate, err = queue.OpenGate(o.Queues, p.look); err != nil {
+	if p.gate, err = nfqueue.OpenGate(o.Queues, p.look); err != nil {
 		return nil, err
 	}
 	ctx, stop := context.WithCancel(context.Background())

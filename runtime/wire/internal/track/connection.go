@@ -3,8 +3,8 @@ package track
 import (
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/due"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/due"
 )
 
 const (

@@ -5,9 +5,9 @@ import (
 	"math"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/due"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/due"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
@@ -25,7 +25,7 @@ type link struct {
 	worked                time.Time // its last request that was neither a health check nor blocking
 	dialogue              dialogue
 
-	counts    requests.Link // since the last report
+	counts    linkreport.Link // since the last report
 	latencies map[float64]uint64
 	book      due.Book
 	open      due.Counter
@@ -77,9 +77,9 @@ func (l *link) isBesideWork(check *telemetry.Exchange) bool {
 func (l *link) ended(e *telemetry.Exchange, o outcome, check bool) {
 	c := &l.counts
 	if c.Operations == nil {
-		c.Operations, c.Statuses = map[string]requests.Operation{}, map[string]uint64{}
+		c.Operations, c.Statuses = map[string]linkreport.Operation{}, map[string]uint64{}
 	}
-	name := requests.Name(c.Operations, e.Operation)
+	name := linkreport.Name(c.Operations, e.Operation)
 	operation := c.Operations[name]
 	operation.Ended++
 	if o.failed {
@@ -88,10 +88,10 @@ func (l *link) ended(e *telemetry.Exchange, o outcome, check bool) {
 	if !check || !l.isBesideWork(e) {
 		l.judge(e.Time, o)
 	}
-	c.Statuses[requests.Name(c.Statuses, e.Status)]++
+	c.Statuses[linkreport.Name(c.Statuses, e.Status)]++
 	if !e.Blocking && !o.untimed {
 		l.book.Time(sinceEpoch(e.Time), e.Duration)
-		l.latencies[requests.BucketLimit(e.Duration)]++
+		l.latencies[linkreport.BucketLimit(e.Duration)]++
 		c.Seconds += e.Duration.Seconds()
 		operation.Time(e.Duration)
 	}
@@ -122,10 +122,10 @@ func (l *link) active() bool {
 }
 
 // report returns the counts and starts them again.
-func (l *link) report() requests.Link {
+func (l *link) report() linkreport.Link {
 	r := l.counts
-	r.Counts.Histogram = requests.Histogram(l.latencies)
-	l.counts = requests.Link{}
+	r.Counts.Histogram = linkreport.Histogram(l.latencies)
+	l.counts = linkreport.Link{}
 	clear(l.latencies)
 	r = l.estimate(r)
 	r.Link, r.Protocol, r.Topics = l.name, l.protocol(), l.reportTopics(r.Topics)
@@ -145,7 +145,7 @@ func estimated(groups []due.Group, sampled float64) []due.Group {
 }
 
 // scaled returns a copy of r whose counts are multiplied by a factor.
-func scaled(r requests.Link, factor float64) requests.Link {
+func scaled(r linkreport.Link, factor float64) linkreport.Link {
 	times := func(n uint64) uint64 { return uint64(math.Round(float64(n) * factor)) }
 	c := r.Counts
 	r.Counts = telemetry.Counts{Sent: times(c.Sent), Ended: times(c.Ended), Failed: times(c.Failed), Unanswered: times(c.Unanswered)}
@@ -158,13 +158,13 @@ func scaled(r requests.Link, factor float64) requests.Link {
 	}
 	r.Seconds, r.Opened, r.Resets = r.Seconds*factor, times(r.Opened), times(r.Resets)
 	r.Statuses = mapped(r.Statuses, times)
-	r.Operations = mapped(r.Operations, func(o requests.Operation) requests.Operation {
+	r.Operations = mapped(r.Operations, func(o linkreport.Operation) linkreport.Operation {
 		timed := times(o.Timed)
 		logs := o.Logs / float64(max(o.Timed, 1)) * float64(timed)
-		return requests.Operation{Ended: times(o.Ended), Failed: times(o.Failed), Timed: timed, Logs: logs}
+		return linkreport.Operation{Ended: times(o.Ended), Failed: times(o.Failed), Timed: timed, Logs: logs}
 	})
-	r.Topics = mapped(r.Topics, func(t requests.Topic) requests.Topic {
-		return requests.Topic{Published: times(t.Published), Received: times(t.Received)}
+	r.Topics = mapped(r.Topics, func(t linkreport.Topic) linkreport.Topic {
+		return linkreport.Topic{Published: times(t.Published), Received: times(t.Received)}
 	})
 	return r
 }

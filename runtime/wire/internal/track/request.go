@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/chatter"
+	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
@@ -123,7 +123,7 @@ func (c *connection) countSent(r *request) {
 		return
 	}
 	c.link.sent(r.protocol, c.tracker.now)
-	if !r.blocking && !chatter.Is(r.operation) {
+	if !r.blocking && !reqkind.IsBackground(r.operation) {
 		c.link.worked = c.tracker.now
 	}
 }
@@ -278,7 +278,7 @@ func (c *connection) end(r request, o outcome) {
 	if o.unanswered && r.begun != nil {
 		e.Begun = r.begun.outcome.status
 	}
-	c.link.ended(&e, o, chatter.Is(r.operation))
+	c.link.ended(&e, o, reqkind.IsBackground(r.operation))
 	c.noteType(r.operation, o)
 	c.report(e)
 }

@@ -7,9 +7,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/base/requests/due"
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/due"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
 
@@ -30,7 +30,7 @@ func observed() (*bench, protocol.Observer) {
 	return b, observer
 }
 
-func (b *bench) link() requests.Link { return b.Links(b.at)[0] }
+func (b *bench) link() linkreport.Link { return b.Links(b.at)[0] }
 
 func TestOnlyRequestsThatDoNotBlockTimeOut(t *testing.T) {
 	b, o := observed()
@@ -40,9 +40,9 @@ func TestOnlyRequestsThatDoNotBlockTimeOut(t *testing.T) {
 	require.Equal(t, 2, b.link().Waiting)
 	b.wait(2 * time.Second)
 	l := b.link()
-	timedOut := requests.Operation{Ended: 1, Failed: 1}
+	timedOut := linkreport.Operation{Ended: 1, Failed: 1}
 	timedOut.Time(responseTimeout)
-	require.Equal(t, map[string]requests.Operation{"GET": timedOut}, l.Operations)
+	require.Equal(t, map[string]linkreport.Operation{"GET": timedOut}, l.Operations)
 	require.Equal(t, map[string]uint64{telemetry.StatusUnanswered: 1}, l.Statuses)
 	require.Equal(t, 1, l.Waiting)
 	require.Zero(t, l.LongestWait)
@@ -124,14 +124,14 @@ func TestWordsThatVaryOnALinkBecomeAPlaceholder(t *testing.T) {
 
 func TestLagIsWhatASubscriberHasNotProcessed(t *testing.T) {
 	b, o := observed()
-	topic := func() requests.Topic { return b.link().Topics["orders"] }
+	topic := func() linkreport.Topic { return b.link().Topics["orders"] }
 	offset := func(n int64) *int64 { return &n }
 	o.Messages(protocol.Messages{Topic: "orders", Fetched: offset(90)})
-	require.Equal(t, requests.Topic{Subscribes: true}, topic(), "the end is unknown")
+	require.Equal(t, linkreport.Topic{Subscribes: true}, topic(), "the end is unknown")
 
 	o.Messages(protocol.Messages{Topic: "orders", Count: 5, End: offset(100)})
 	o.Messages(protocol.Messages{Topic: "orders", Partition: 1, Fetched: offset(7), End: offset(10)})
-	require.Equal(t, requests.Topic{Subscribes: true, Received: 5, Lag: offset(13)}, topic())
+	require.Equal(t, linkreport.Topic{Subscribes: true, Received: 5, Lag: offset(13)}, topic())
 
 	o.Messages(protocol.Messages{Topic: "orders", Committed: offset(80)})
 	require.Equal(t, offset(23), topic().Lag, "a commit takes precedence")

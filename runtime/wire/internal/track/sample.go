@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 )
 
 // A connection belongs to one of the Buckets: the highest BucketBits of the sum of its ports times BucketFactor.
@@ -87,9 +87,9 @@ type sampling struct {
 	pause   int     // they are read in one of so many steps, if it is above 1
 	reading int     // the number of buckets in this step
 
-	read, unread float64       // the load since the last report
-	last         requests.Link // the last counts that allow an estimate
-	lastRead     float64       // and their load
+	read, unread float64         // the load since the last report
+	last         linkreport.Link // the last counts that allow an estimate
+	lastRead     float64         // and their load
 }
 
 func (s *sampling) addPath(p path) {
@@ -213,7 +213,7 @@ func (t *Tracker) Selection() Selection {
 
 // estimate scales the counts of a period up to the link's whole load. If too little was read in the period, it scales
 // those of an earlier one.
-func (s *sampling) estimate(r requests.Link) requests.Link {
+func (s *sampling) estimate(r linkreport.Link) linkreport.Link {
 	read, load := s.read, s.read+s.unread
 	s.read, s.unread = 0, 0
 	if s.reading > 0 {

@@ -3,7 +3,7 @@ package track
 import (
 	"time"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
 
@@ -12,7 +12,7 @@ type talk struct {
 	*bench
 	service, port  uint16
 	sent, received uint32
-	sum            requests.Report
+	sum            linkreport.Report
 	longestWait    float64 // in any report
 }
 
@@ -65,10 +65,10 @@ func (c *talk) pass(d time.Duration) {
 }
 
 // total returns everything that has been reported about the link, and its present state.
-func (c *talk) total() requests.Link {
-	c.sum = c.sum.Then(requests.Report{Links: c.Links(c.at)})
+func (c *talk) total() linkreport.Link {
+	c.sum = c.sum.Then(linkreport.Report{Links: c.Links(c.at)})
 	if len(c.sum.Links) == 0 {
-		return requests.Link{}
+		return linkreport.Link{}
 	}
 	c.longestWait = max(c.longestWait, c.sum.Links[0].LongestWait)
 	return c.sum.Links[0]

@@ -3,7 +3,7 @@ package track
 import (
 	"time"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
 
@@ -60,7 +60,7 @@ func (c *connection) Messages(m protocol.Messages) {
 func (l *link) countMessages(m protocol.Messages) bool {
 	t := l.topics[m.Topic]
 	if t == nil {
-		if len(l.topics) >= requests.MaxNames {
+		if len(l.topics) >= linkreport.MaxNames {
 			return false
 		}
 		if l.topics == nil {
@@ -70,7 +70,7 @@ func (l *link) countMessages(m protocol.Messages) bool {
 		l.topics[m.Topic] = t
 	}
 	if l.counts.Topics == nil {
-		l.counts.Topics = map[string]requests.Topic{}
+		l.counts.Topics = map[string]linkreport.Topic{}
 	}
 	counts := l.counts.Topics[m.Topic]
 	if m.Publishes {
@@ -83,11 +83,11 @@ func (l *link) countMessages(m protocol.Messages) bool {
 }
 
 // reportTopics returns all topics of the link, with the given counts.
-func (l *link) reportTopics(counts map[string]requests.Topic) map[string]requests.Topic {
+func (l *link) reportTopics(counts map[string]linkreport.Topic) map[string]linkreport.Topic {
 	if len(l.topics) == 0 {
 		return nil
 	}
-	all := make(map[string]requests.Topic, len(l.topics))
+	all := make(map[string]linkreport.Topic, len(l.topics))
 	for name, t := range l.topics {
 		r := counts[name]
 		r.Publishes, r.Subscribes, r.Lag, t.lag = t.publishes, t.subscribes, t.lag, nil

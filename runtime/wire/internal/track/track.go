@@ -13,7 +13,7 @@ import (
 
 	"github.com/gopacket/gopacket/tcpassembly"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
@@ -254,12 +254,12 @@ func (t *Tracker) sweep() {
 }
 
 // Links returns what happened since the previous call, in no particular order.
-func (t *Tracker) Links(now time.Time) []requests.Link {
+func (t *Tracker) Links(now time.Time) []linkreport.Link {
 	for _, c := range t.connections {
 		c.survey(now)
 	}
 	t.offsets.addLags()
-	var all []requests.Link
+	var all []linkreport.Link
 	for _, l := range t.links {
 		if !l.active() {
 			continue

@@ -12,7 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/runtime/internal/requests"
+	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire/internal/protocol"
 )
@@ -112,13 +112,13 @@ func TestHeavyLoadIsSampledAndEstimated(t *testing.T) {
 	for _, connections := range []int{1, 200} {
 		b := newBench(protocol.All())
 		b.options.Ended = nil
-		var sum requests.Report
+		var sum linkreport.Report
 		for i := range 30 * perStep {
 			port, n := uint16(40000+i%connections), uint32(i/connections)
 			b.Packet(b.at, segment(port, true, ackBit, n*getSize, n*okSize, get), 40+len(get))
 			b.Packet(b.at, segment(port, false, ackBit, n*okSize, (n+1)*getSize, ok), 40+len(ok))
 			if (i+1)%perStep == 0 {
-				sum = sum.Then(requests.Report{Links: b.Links(b.at)})
+				sum = sum.Then(linkreport.Report{Links: b.Links(b.at)})
 				b.wait(Step)
 			}
 		}

@@ -8,7 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/history"
 	"github.com/ddsctl/ddsctl/tui/internal/feed"
-	"github.com/ddsctl/ddsctl/tui/internal/recent"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
 
@@ -92,7 +92,7 @@ func telling(f *feed.Feed, selected feed.Selection) *telemetry.Exchange {
 	prefer(func(e telemetry.Exchange) bool { return endOf(e).Add(e.Duration).Before(now) }) // the others have ended
 	var best telemetry.Exchange
 	var bestScore []int
-	for _, e := range recent.Last(list, candidates) {
+	for _, e := range screen.KeepLast(list, candidates) {
 		found, links := around(all, outermost(all, e)), map[[2]string]bool{}
 		for _, o := range found {
 			links[[2]string{o.From, o.To}] = true

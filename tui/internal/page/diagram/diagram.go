@@ -10,15 +10,14 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/draw/sequence"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/sequence"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/feed"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/internal/panel"
-	"github.com/ddsctl/ddsctl/tui/internal/save"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
@@ -90,9 +89,9 @@ func (p *diagram) move(m keymap.Motion) {
 
 func (p *diagram) save() tea.Cmd {
 	d := p.drawing.Diagram
-	return save.Files(p.Screen, p.Lab.Project(),
-		save.File{Suffix: "-sequence.svg", Write: d.SVG},
-		save.File{Suffix: "-sequence.mmd", Format: "Mermaid", Write: d.Mermaid})
+	return screen.SaveFiles(p.Screen, p.Lab.Project(),
+		screen.SavedFile{Suffix: "-sequence.svg", Write: d.SVG},
+		screen.SavedFile{Suffix: "-sequence.mmd", Format: "Mermaid", Write: d.Mermaid})
 }
 
 // build brings the diagram up to date.
@@ -122,7 +121,7 @@ func (p *diagram) build() {
 
 	first := slices.MinFunc(found, func(a, b telemetry.Exchange) int { return a.Time.Compare(b.Time) }).Time
 	clock := first.In(f.Snapshot.Time.Location()).Format("15:04:05.000")
-	title := fmt.Sprintf("all requests in the %s from %s", figure.Seconds(e.Duration.Seconds()), clock)
+	title := fmt.Sprintf("all requests in the %s from %s", numfmt.Seconds(e.Duration.Seconds()), clock)
 	if e.Trace != "" {
 		title = fmt.Sprintf("trace %s from %s", cell.Head(cell.Sanitize(e.Trace), 32), clock)
 	}
@@ -153,7 +152,7 @@ func (p *diagram) Draw(r cell.Region) {
 	maxLeft, maxTop := d.Draw(box, s.Side, s.Back)
 	s.Side, s.Back = min(s.Side, maxLeft), min(s.Back, maxTop)
 	if s.Back < maxTop {
-		box.Text(0, box.H-1, fmt.Sprintf("↓ %-6s", figure.Count(float64(maxTop-s.Back))), more, box.W)
+		box.Text(0, box.H-1, fmt.Sprintf("↓ %-6s", numfmt.Count(float64(maxTop-s.Back))), more, box.W)
 	}
 	if s.Side < maxLeft {
 		box.Text(0, 0, "more →", more, box.W)

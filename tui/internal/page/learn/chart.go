@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/figure"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/tui/chart"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/tui/internal/lesson"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
+	"github.com/ddsctl/ddsctl/tui/internal/timeplot"
 )
 
 // maxSummaryWidth is the room beside the title of a view on a terminal with 80 columns.
@@ -31,7 +31,7 @@ func summary(c *lesson.Measurement) string {
 		return yours(c)
 	}
 
-	now := "  now: " + withUnit(c, figure.PreciseCount(c.Points[n-1].Value))
+	now := "  now: " + withUnit(c, numfmt.PreciseCount(c.Points[n-1].Value))
 	if cell.Width(yours(c)+now) > maxSummaryWidth { // a long unit appears only once
 		return strings.TrimSuffix(yours(c), " "+c.Unit) + now
 	}
@@ -43,9 +43,9 @@ func (p *learn) drawMeasurement(r cell.Region, c *lesson.Measurement) {
 	body := r.Sub(0, 1, r.W, r.H-1)
 	title, span := "measuring", ""
 	if n := len(c.Points); n > 0 {
-		span = figure.Duration(c.Points[n-1].Time.Sub(c.Points[0].Time).Round(time.Second))
+		span = numfmt.Duration(c.Points[n-1].Time.Sub(c.Points[0].Time).Round(time.Second))
 		if now := c.Points[n-1].Value; !math.IsNaN(now) {
-			title = "now " + withUnit(c, figure.PreciseCount(now))
+			title = "now " + withUnit(c, numfmt.PreciseCount(now))
 		}
 	}
 	if !c.Live {
@@ -57,7 +57,7 @@ func (p *learn) drawMeasurement(r cell.Region, c *lesson.Measurement) {
 }
 
 func plot(r cell.Region, c *lesson.Measurement, braille bool) {
-	p := chart.Plot{Braille: braille, Format: figure.Count}
+	p := timeplot.Plot{Braille: braille, Format: numfmt.Count}
 	p.Samples = p.Columns(r.W)
 	values, top := make([]float64, p.Samples), c.Answer
 	for i := range values {
@@ -73,15 +73,15 @@ func plot(r cell.Region, c *lesson.Measurement, braille bool) {
 		if last := len(p.Bands) - 1; last >= 0 && p.Bands[last].To == i && p.Bands[last].Text == at.Fault {
 			p.Bands[last].To++
 		} else if at.Fault != "" {
-			p.Bands = append(p.Bands, chart.Band{From: i, To: i + 1, Text: at.Fault})
+			p.Bands = append(p.Bands, timeplot.Band{From: i, To: i + 1, Text: at.Fault})
 		}
 	}
 
-	p.Max = chart.Nice(top * 1.2)
+	p.Max = timeplot.Nice(top * 1.2)
 	if c.Unit == "%" && top <= 100 {
 		p.Max = min(p.Max, 100)
 	}
-	p.Lines = []chart.Line{{Values: values, Style: cell.In(cell.First)}}
-	p.Level = &chart.Level{Value: c.Answer, Text: yours(c), Style: cell.In(cell.Warn)}
+	p.Lines = []timeplot.Line{{Values: values, Style: cell.In(cell.First)}}
+	p.Level = &timeplot.Level{Value: c.Answer, Text: yours(c), Style: cell.In(cell.Warn)}
 	p.Draw(r)
 }

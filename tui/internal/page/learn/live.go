@@ -4,13 +4,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/lesson"
 	"github.com/ddsctl/ddsctl/tui/internal/mechanism"
 	"github.com/ddsctl/ddsctl/tui/internal/panel"
-	"github.com/ddsctl/ddsctl/tui/internal/recent"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
 	"github.com/ddsctl/ddsctl/tui/pane"
@@ -225,7 +224,7 @@ func (p *learn) labFits(width, height int) bool { return p.Lab.Graph.Fits(width,
 // drawProgress draws what has happened so far while a lesson's lab starts.
 func drawProgress(r cell.Region, l *lesson.Lesson) {
 	styled.Rule(r, "progress", "", cell.Dim)
-	for y, line := range recent.Last(l.Finished, r.H-1) {
+	for y, line := range screen.KeepLast(l.Finished, r.H-1) {
 		r.Text(1, y+1, line, cell.In(cell.Dim), r.W-2)
 	}
 }

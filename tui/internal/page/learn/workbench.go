@@ -5,11 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/tui/internal/lesson"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
-	"github.com/ddsctl/ddsctl/tui/internal/recent"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
 )
@@ -117,7 +116,7 @@ func drawOutput(r cell.Region, lines []string) {
 		right = "nothing yet"
 	}
 	styled.Rule(r, "your program's output", right, cell.Dim)
-	for y, line := range recent.Last(lines, max(r.H-1, 0)) {
+	for y, line := range screen.KeepLast(lines, max(r.H-1, 0)) {
 		r.Text(1, y+1, cell.Sanitize(line), cell.In(cell.Plain), r.W-2)
 	}
 }

@@ -3,11 +3,11 @@ package overview
 import (
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/judge/experiment"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
-	"github.com/ddsctl/ddsctl/tui/internal/recent"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
 )
 
@@ -45,15 +45,15 @@ func (t *tryList) panelText(width, height, limit int) panelText {
 	switch {
 	case !j.Done:
 		text.title = styled.Text(string(t.Screen.Spinner())+" "+j.Command(), cell.Accent)
-		progress := slices.Concat([]string{j.Entry.About}, recent.Last(j.Lines, height), []string{j.Status})
-		text.rows = recent.Last(styled.Wrapped(cell.Dim, width, progress...), height)
+		progress := slices.Concat([]string{j.Entry.About}, screen.KeepLast(j.Lines, height), []string{j.Status})
+		text.rows = screen.KeepLast(styled.Wrapped(cell.Dim, width, progress...), height)
 		if j.Redesigns() {
 			text.note = "switching: the figures are disturbed while nodes restart"
 		}
 	case j.Err != nil:
 		text.title = styled.Text("✗ "+j.Command(), cell.Bad)
 		if !j.Redesigns() {
-			text.rows = styled.Wrapped(cell.Plain, width, recent.Last(j.Lines, height)...)
+			text.rows = styled.Wrapped(cell.Plain, width, screen.KeepLast(j.Lines, height)...)
 			text.omitted = max(len(j.Lines)-height, 0)
 		}
 		text.rows = slices.Concat(text.rows, styled.Wrapped(cell.Bad, width, action.ErrorLines(j.Err)...), notes)

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/quote"
-	"github.com/ddsctl/ddsctl/internal/draw/card"
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
-	"github.com/ddsctl/ddsctl/internal/judge/experiment"
-	"github.com/ddsctl/ddsctl/internal/judge/load"
-	"github.com/ddsctl/ddsctl/internal/trylist"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/trylist"
+	"github.com/ddsctl/ddsctl/lib/draw/card"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/quote"
+	"github.com/ddsctl/ddsctl/scenarios/experiment"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
 )
@@ -230,7 +230,7 @@ func (t *tryList) nextStep(table experiment.Table, latest experiment.Trial) stri
 	case !latest.Done() && slices.ContainsFunc(t.Lab.Actions.Unfinished(), (*action.Job).Redesigns):
 		return "the design changes when this trial has ended"
 	case !latest.Done() && latest.Repeats > 0:
-		return fmt.Sprintf("the machine was busy, so this is try %d of %d", latest.Repeats+1, load.Tries)
+		return fmt.Sprintf("the machine was busy, so this is try %d of %d", latest.Repeats+1, hostload.Tries)
 	case !latest.Done():
 		return ""
 	case latest.Problem != "":

@@ -10,10 +10,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/internal/base/text/term"
+	"github.com/ddsctl/ddsctl/labs/guidetext"
 	"github.com/ddsctl/ddsctl/tui/act"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
-	"github.com/ddsctl/ddsctl/tui/internal/async"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
 	"github.com/ddsctl/ddsctl/tui/internal/lab"
 	"github.com/ddsctl/ddsctl/tui/internal/overlay"
@@ -75,7 +74,7 @@ func (p *Picker) Load() tea.Cmd {
 	}
 
 	load := func() ([]port.Entry, error) { return p.Home.Entries(p.Context) }
-	return async.Run(load, func(entries []port.Entry, err error) tea.Cmd {
+	return screen.RunAsync(load, func(entries []port.Entry, err error) tea.Cmd {
 		slices.SortStableFunc(entries, func(a, b port.Entry) int {
 			running := min(len(b.Running), 1) - min(len(a.Running), 1)
 			return cmp.Or(running, a.Chapter-b.Chapter, strings.Compare(a.Slug, b.Slug))
@@ -91,7 +90,7 @@ func (p *Picker) open(project string, shown func() tea.Cmd) tea.Cmd {
 	p.opening = project
 	open := func() (*port.Session, error) { return p.Home.Open(p.Context, project) }
 
-	return async.Run(open, func(s *port.Session, err error) tea.Cmd {
+	return screen.RunAsync(open, func(s *port.Session, err error) tea.Cmd {
 		p.opening = ""
 		if err != nil {
 			p.err = err
@@ -159,7 +158,7 @@ func (p *Picker) matching(filter string) []port.Entry {
 	for _, e := range p.entries {
 		shown := strings.Join(append([]string{e.Slug, e.Title, e.Pattern, chapterOf(e)}, e.Running...), " ")
 		switch {
-		case filter == "" || term.Search(filter, e.Names, shown) != term.None:
+		case filter == "" || guidetext.TermSearch(filter, e.Names, shown) != guidetext.None:
 			found = append(found, e)
 		case screen.Fuzzy(filter, shown):
 			abbreviated = append(abbreviated, e)

@@ -7,13 +7,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/feed"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/internal/panel"
-	"github.com/ddsctl/ddsctl/tui/internal/recent"
+	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
@@ -144,7 +144,7 @@ func (p *requests) Draw(r cell.Region) {
 	}
 
 	box := p.Screen.Panel(r, p.selection.Title(), p.tail.State(f))
-	if gap := f.MissingRequests(p.selection, recent.Last(f.Shown(), omittedLength)); gap != "" {
+	if gap := f.MissingRequests(p.selection, screen.KeepLast(f.Shown(), omittedLength)); gap != "" {
 		box.Text(1, box.H-1, gap, cell.In(cell.Warn), box.W-2)
 		box = box.Sub(0, 0, box.W, box.H-1)
 	}

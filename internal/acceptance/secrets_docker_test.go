@@ -1,0 +1,61 @@
+//go:build unix
+
+package acceptance
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/console/exit"
+)
+
+// gatewayPassword is in the .env of testdata/trial/gateway.txtar.
+const gatewayPassword = "plum-Tiger-4471"
+
+// textsIn returns the contents of all files in a folder.
+func textsIn(t *testing.T, dir string) (all string) {
+	entries, err := os.ReadDir(dir)
+	require.NoError(t, err)
+	require.NotEmpty(t, entries)
+
+	for _, entry := range entries {
+		text, err := os.ReadFile(filepath.Join(dir, entry.Name()))
+		require.NoError(t, err)
+		all += string(text)
+	}
+	return all
+}
+
+func TestNothingThatExploreWritesHasTheProjectsPassword(t *testing.T) {
+	e, shared := engineerWith(t, "gateway", "gateway"), t.TempDir()
+
+	out, said, code := e.try("explore", e.dir, "--only", "kill db", "--hold", "3s", "-o", "junit",
+		"--html", filepath.Join(shared, "page.html"), "--save", shared)
+	require.Equal(t, exit.Done, code, said)
+
+	written := textsIn(t, shared)
+	for _, report := range []string{out, written} {
+		require.Contains(t, report, "cannot reach shop:xxxxx@tcp(db:8000)/shop with xxxxx")
+	}
+	require.NotContains(t, out+said+written, gatewayPassword)
+}
+
+func TestAnExperimentDescribesAResponseAndDoesNotQuoteIt(t *testing.T) {
+	e := engineerWith(t, "account", "gateway")
+	e.commit("app/web.py", strings.Replace(e.read("app/web.py"), `502, b"no database"`, `200, b"please try later"`, 1))
+
+	out, said, _ := e.try("experiment", e.dir, "--before", "base", "--fault", "pause db", "-o", "markdown")
+	require.Contains(t, out, "healthy: status 200, 55 B\ninstead: status 200, 16 B", said)
+	require.NotRegexp(t, "okafor|Birch|"+gatewayPassword, out+said)
+
+	file := regexp.MustCompile(`differ are in (\S+),`).FindStringSubmatch(said)
+	require.NotNil(t, file, said)
+	kept, err := os.ReadFile(file[1])
+	require.NoError(t, err)
+	require.Contains(t, string(kept), "mira.okafor@example.org")
+}

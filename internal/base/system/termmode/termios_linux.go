@@ -1,5 +1,0 @@
-package termmode
-
-import "golang.org/x/sys/unix"
-
-const readRequest = unix.TCGETS

@@ -1,0 +1,141 @@
+package server
+
+import (
+	"math"
+	"net/http"
+	"net/url"
+
+	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/board"
+	"github.com/ddsctl/ddsctl/internal/class/gradebook"
+)
+
+const (
+	maxHardest = 15 // exercises in the list of the hardest ones
+	maxListed  = 50 // entries in each of the lists above the table
+)
+
+// desk is the data of the instructor's page.
+type desk struct {
+	Class, JoinLink, Code, ProjectorLink string
+	Downloads                            []gradebook.Format
+	Board                                deskBoard
+}
+
+// deskBoard is the part of the page that changes.
+type deskBoard struct {
+	board.View
+	Version   uint64
+	Stale     bool
+	Table     table
+	Columns   []tally
+	Attention []class.Attention
+	// MoreStuck and MoreAttention are the numbers of entries that are left out.
+	MoreStuck, MoreAttention int
+	Passed                   int
+	Active                   int     // students with at least one submission
+	Mean                     float64 // points per student
+}
+
+// deskRow is a student with one cell per lab.
+type deskRow struct {
+	board.Row
+	Cells []board.Progress // Of is 0 if the student has not started the lab
+	// Check is larger for students whom the instructor should look at first.
+	Check      int
+	FirstDoubt string // fragment of the student's page
+	position   int    // by name
+}
+
+// tally is a lab or an exercise with the number of times that the class has passed it, out of those possible.
+type tally struct {
+	Name       string
+	Passed, Of int
+}
+
+func (s *Server) deskBoard(query url.Values) deskBoard {
+	now := s.live.summary()
+	out := deskBoard{View: now.view, Version: now.version, Stale: now.stale, Columns: make([]tally, len(now.view.Labs))}
+	out.Attention, out.MoreAttention = firstEntries(now.attention)
+	out.Stuck, out.MoreStuck = firstEntries(out.Stuck)
+	first := map[string]string{}
+	for _, m := range now.marks {
+		if !m.Judged.Doubtful() || m.Accepted {
+			continue
+		}
+		if first[m.Student] == "" {
+			first[m.Student] = m.Lab + "." + m.Exercise
+		}
+	}
+	for i, lab := range now.view.Labs {
+		out.Columns[i].Name = lab
+		exercises := 0
+		for _, row := range now.view.Students {
+			p, started := inLab(row, lab)
+			out.Columns[i].Passed += p.Passed
+			if started {
+				exercises = max(exercises, p.Of)
+			}
+		}
+		out.Columns[i].Of = exercises * len(now.view.Students)
+	}
+	sum := 0.0
+	var rows []deskRow
+	for _, row := range now.view.Students {
+		r := deskRow{Row: row, Cells: make([]board.Progress, len(now.view.Labs)), Check: 1000*row.Doubtful + 10*len(row.Stuck) + min(9, row.Late), FirstDoubt: first[row.ID]}
+		for i, lab := range now.view.Labs {
+			r.Cells[i], _ = inLab(row, lab)
+		}
+		out.Passed += row.Passed
+		sum += row.Points
+		if row.Last != nil {
+			out.Active++
+		}
+		r.position = len(rows)
+		rows = append(rows, r)
+	}
+	out.Table = tableOf(rows, query)
+	out.Mean = math.Round(10*sum/float64(max(1, len(rows)))) / 10
+	out.Hardest = out.Hardest[:min(maxHardest, len(out.Hardest))]
+	return out
+}
+
+func firstEntries[T any](all []T) (first []T, more int) {
+	return all[:min(maxListed, len(all))], max(0, len(all)-maxListed)
+}
+
+// inLab returns a student's progress in a lab, and false if the student has not started it.
+func inLab(row board.Row, lab string) (board.Progress, bool) {
+	for _, p := range row.Labs {
+		if p.Lab == lab {
+			return p, true
+		}
+	}
+	return board.Progress{Lab: lab}, false
+}
+
+// home shows the class to the instructor, and the login page to others.
+func (s *Server) home(w http.ResponseWriter, r *http.Request) {
+	kept := s.live.kept()
+	if !s.instructor(r) {
+		s.render(w, http.StatusOK, "login.html", entrance{Class: kept.Name})
+		return
+	}
+	now := s.deskBoard(r.URL.Query())
+	if unchanged(w, r, now.Version) {
+		return
+	}
+	s.render(w, http.StatusOK, "desk.html", desk{Class: kept.Name, JoinLink: s.options.JoinLink, Code: s.options.Code, ProjectorLink: s.options.url() + "/projector#token=" + projectorToken(kept),
+		Downloads: gradebook.Formats, Board: now})
+}
+
+// boardPart is the part of the page that changes.
+func (s *Server) boardPart(w http.ResponseWriter, r *http.Request) {
+	if !s.instructor(r) {
+		s.fail(w, http.StatusUnauthorized, "only the instructor may do this")
+		return
+	}
+	if now := s.deskBoard(r.URL.Query()); !unchanged(w, r, now.Version) {
+		s.render(w, http.StatusOK, "board.html", now)
+	}
+}

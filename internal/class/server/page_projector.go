@@ -1,0 +1,147 @@
+package server
+
+import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/class/board"
+	"github.com/ddsctl/ddsctl/internal/class/store"
+)
+
+// The page has room for this many labs and exercises if it is read from the last row.
+const (
+	maxProjectorLabs    = 12
+	maxProjectorHardest = 5
+)
+
+// projectorPage is the data of the page for a lecture hall. It has no field for the name of a student, and shows only
+// labs and exercises of the course, because students can choose the names of others.
+type projectorPage struct {
+	Class                   string
+	Version                 uint64
+	Stale                   bool
+	Students, Passed, Stuck int
+	Labs                    []projectorLab
+	Hardest                 []board.Hard
+	Chart                   chart
+}
+
+type projectorLab struct {
+	tally
+	Exercises []tally
+	last      time.Time
+}
+
+// projectorToken returns the token of the projector view. It gives access to nothing else, and new tokens of the class
+// replace it, too.
+func projectorToken(kept store.Class) string {
+	h := hmac.New(sha256.New, kept.Tickets)
+	h.Write([]byte("projector"))
+	return base64.RawURLEncoding.EncodeToString(h.Sum(nil))
+}
+
+func isProjectorToken(kept store.Class, token string) bool {
+	return len(kept.Tickets) > 0 && hmac.Equal([]byte(token), []byte(projectorToken(kept)))
+}
+
+func (s *Server) projectorCookie() string { return s.cookie() + "-projector" }
+
+// audience reports whether a request may see the projector view: it comes from the instructor, or from a browser that
+// has opened the view's own link.
+func (s *Server) audience(r *http.Request) bool {
+	cookie, err := r.Cookie(s.projectorCookie())
+	return err == nil && isProjectorToken(s.live.kept(), cookie.Value) || s.instructor(r)
+}
+
+// enterProjector exchanges the token of the view's link for a cookie.
+func (s *Server) enterProjector(w http.ResponseWriter, r *http.Request) {
+	r.Body = http.MaxBytesReader(w, r.Body, 4<<10)
+	token := r.PostFormValue("token")
+	if !isProjectorToken(s.live.kept(), token) {
+		s.refuseLogin(w, r, "enter.html", "This link is not valid any more.")
+		return
+	}
+	s.setCookie(w, s.projectorCookie(), token, ticketLife)
+	http.Redirect(w, r, "/projector", http.StatusSeeOther)
+}
+
+func (s *Server) projector(w http.ResponseWriter, r *http.Request) {
+	kept := s.live.kept()
+	if !s.audience(r) {
+		s.render(w, http.StatusOK, "enter.html", entrance{Class: kept.Name})
+		return
+	}
+	now := s.live.summary()
+	if unchanged(w, r, now.version) {
+		return
+	}
+	out := s.anonymous(now)
+	out.Class = kept.Name
+	s.render(w, http.StatusOK, "projector.html", out)
+}
+
+// anonymous returns what the audience may see.
+func (s *Server) anonymous(now summary) projectorPage {
+	out := projectorPage{Version: now.version, Stale: now.stale, Students: len(now.view.Students)}
+	passed, last := map[[2]string]int{}, map[string]time.Time{}
+	var times []time.Time
+	for _, m := range now.marks {
+		if m.Passed == nil || !s.inCourse(m.Lab, m.Exercise) {
+			continue
+		}
+		out.Passed++
+		passed[[2]string{m.Lab, m.Exercise}]++
+		at := *m.Passed
+		if m.Received != nil {
+			at = *m.Received // the student's clock may be wrong
+		}
+		times = append(times, at)
+		if at.After(last[m.Lab]) {
+			last[m.Lab] = at
+		}
+	}
+	stuck := map[string]bool{}
+	for _, x := range now.view.Stuck {
+		stuck[x.Student] = true
+	}
+	out.Stuck = len(stuck)
+	for _, name := range now.view.Labs {
+		lab := projectorLab{tally: tally{Name: name}, last: last[name]}
+		for _, x := range s.exercises(name) {
+			one := tally{Name: x.ID, Passed: passed[[2]string{name, x.ID}], Of: out.Students}
+			lab.Exercises = append(lab.Exercises, one)
+			lab.Passed, lab.Of = lab.Passed+one.Passed, lab.Of+one.Of
+		}
+		if lab.Of > 0 {
+			out.Labs = append(out.Labs, lab)
+		}
+	}
+	out.Labs = latest(out.Labs, maxProjectorLabs)
+	for _, h := range now.view.Hardest {
+		if h.Passed < h.Tried && len(out.Hardest) < maxProjectorHardest && s.inCourse(h.Lab, h.Exercise) {
+			out.Hardest = append(out.Hardest, h)
+		}
+	}
+	out.Chart = newChart(times, s.options.Now())
+	return out
+}
+
+func (s *Server) inCourse(lab, exercise string) bool {
+	return slices.ContainsFunc(s.exercises(lab), func(x board.Exercise) bool { return x.ID == exercise })
+}
+
+// latest returns the n labs with the latest results, in their original order.
+func latest(labs []projectorLab, n int) []projectorLab {
+	if len(labs) <= n {
+		return labs
+	}
+	byTime := slices.Clone(labs)
+	slices.SortStableFunc(byTime, func(x, y projectorLab) int { return y.last.Compare(x.last) })
+	return slices.DeleteFunc(labs, func(l projectorLab) bool {
+		return !slices.ContainsFunc(byTime[:n], func(kept projectorLab) bool { return kept.Name == l.Name })
+	})
+}

@@ -1,0 +1,149 @@
+package server
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/board"
+)
+
+// studentPage is the data of the page with one student's marks.
+type studentPage struct {
+	Class   string
+	Version uint64
+	Stale   bool
+	Found   bool
+	Row     board.Row
+	Labs    []studentLab
+}
+
+type studentLab struct {
+	Name  string
+	Marks []studentMark
+}
+
+// studentMark is a student's result in an exercise, with its reason in words.
+type studentMark struct {
+	board.Mark
+	Tried          bool
+	Extra          bool // the exercise is not assigned, although others are
+	Decide         bool // the instructor can accept the mark, or has accepted it
+	HasSource      bool // the student has handed in files for it
+	WrongChoices   []string
+	Result, Reason string
+	Tone           string // class of the exercise in the table
+	When           *time.Time
+}
+
+// verdicts explains the verdicts that have no reason of their own.
+var verdicts = map[class.Verdict]string{
+	class.Pending: "The server is still grading the evidence.",
+	class.Missing: "The evidence was announced but never submitted.",
+}
+
+func describe(m board.Mark, stuck bool) studentMark {
+	out := studentMark{Mark: m, Tried: true, Reason: m.Why, When: m.Received}
+	if out.Reason == "" {
+		out.Reason = cmp.Or(m.Unproved, verdicts[m.Judged])
+	}
+	switch {
+	case m.Excused:
+		out.Result = "Excused"
+	case m.Set:
+		out.Result = "Grade set"
+	case m.Accepted:
+		out.Result, out.Tone = "Accepted", "good"
+	case m.Judged.Doubtful():
+		out.Result, out.Tone = "Doubtful", "doubt"
+	case m.Passed != nil && m.Late:
+		out.Result = "Passed late"
+	case m.Passed != nil:
+		out.Result, out.Tone = "Passed", "good"
+	case stuck:
+		out.Result, out.Tone = "Stuck", "stuck"
+	case m.Revealed != nil:
+		out.Result = "Answer revealed"
+	case m.Attempts == 0:
+		out.Result = "Opened"
+	default:
+		out.Result = "Not passed yet"
+	}
+	return out
+}
+
+// studentView shows one student: each exercise of the class's labs, with the reason for each doubt.
+func (s *Server) studentView(w http.ResponseWriter, r *http.Request) {
+	if !s.instructor(r) {
+		http.Redirect(w, r, "/", http.StatusSeeOther)
+		return
+	}
+	now := s.live.summary()
+	if unchanged(w, r, now.version) {
+		return
+	}
+	out := studentPage{Class: s.live.kept().Name, Version: now.version, Stale: now.stale}
+	id := r.PathValue("student")
+	rows := slices.Concat(now.view.Students, now.view.Dropped)
+	i := slices.IndexFunc(rows, func(row board.Row) bool { return row.ID == id })
+	if i < 0 {
+		s.render(w, http.StatusNotFound, "student.html", out)
+		return
+	}
+	out.Found, out.Row = true, rows[i]
+	out.Labs = s.studentLabs(now, out.Row)
+	s.render(w, http.StatusOK, "student.html", out)
+}
+
+// studentLabs returns the labs that the class has worked on, with the exercises that the student has not tried, and
+// then the labs that only the student has.
+func (s *Server) studentLabs(now summary, row board.Row) []studentLab {
+	marks := map[string][]board.Mark{}
+	names := slices.Clone(now.view.Labs)
+	for _, m := range s.live.marks(row.ID) {
+		marks[m.Lab] = append(marks[m.Lab], m)
+		if !slices.Contains(names, m.Lab) {
+			names = append(names, m.Lab)
+		}
+	}
+	var list []studentLab
+	for _, name := range names {
+		one := studentLab{Name: name}
+		for _, m := range marks[name] {
+			stuck := slices.ContainsFunc(row.Stuck, func(x board.Stuck) bool { return x.Lab == name && x.Exercise == m.Exercise })
+			mark := describe(m, stuck)
+			mark.Decide = m.Judged.Doubtful() && !m.Set && s.inCourse(name, m.Exercise)
+			mark.WrongChoices = s.live.wrongChoices(m)
+			mark.HasSource = s.hasSource(m)
+			one.Marks = append(one.Marks, mark)
+		}
+		for _, x := range s.exercises(name) {
+			tried := slices.ContainsFunc(marks[name], func(m board.Mark) bool { return m.Exercise == x.ID })
+			if !tried && !x.Optional {
+				one.Marks = append(one.Marks, studentMark{Mark: board.Mark{Exercise: x.ID, Worth: x.Worth}, Result: "Not tried", Tone: "none"})
+			}
+		}
+		for i, m := range one.Marks {
+			includes := func(a class.Assignment) bool { return a.Includes(name, m.Exercise) }
+			one.Marks[i].Extra = len(now.view.Assignments) > 0 && !slices.ContainsFunc(now.view.Assignments, includes)
+		}
+		list = append(list, one)
+	}
+	return list
+}
+
+// exercises returns the exercises of a lab in the course, or nil if the course does not have the lab.
+func (s *Server) exercises(lab string) []board.Exercise {
+	for _, l := range s.options.Course.Labs {
+		switch {
+		case l.Slug != lab:
+		case l.Load != nil:
+			return l.Load()
+		default:
+			return l.Exercises
+		}
+	}
+	return nil
+}

@@ -1,0 +1,110 @@
+package server
+
+import (
+	"cmp"
+	"fmt"
+	"html/template"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/lib/quote"
+)
+
+// rowsPerPage is the number of students that the instructor's page shows at a time.
+const rowsPerPage = 100
+
+// table is the part of the students that a request selects with the parameters find, sort, order and page.
+type table struct {
+	Find, sort, order string
+	Shown             []deskRow
+	// First and Last are the positions of the shown students among the Found ones.
+	First, Last, Found int
+	// Previous and Next are the addresses of those pages, or "".
+	Previous, Next string
+}
+
+// tableOf selects among rows, which are sorted by name. It changes them.
+func tableOf(rows []deskRow, query url.Values) table {
+	t := table{Find: query.Get("find"), sort: cmp.Or(query.Get("sort"), "name"), order: "ascending"}
+	for word := range strings.FieldsSeq(plain(t.Find)) {
+		rows = slices.DeleteFunc(rows, func(r deskRow) bool {
+			return !strings.Contains(plain(fmt.Sprintln(r.Name, r.Number, r.Login, r.Email, r.Group)), word)
+		})
+	}
+	sign := 1
+	if query.Get("order") == "descending" {
+		t.order, sign = "descending", -1
+	}
+	slices.SortFunc(rows, func(x, y deskRow) int {
+		return cmp.Or(sign*cmp.Compare(x.value(t.sort), y.value(t.sort)), x.position-y.position)
+	})
+	page, _ := strconv.Atoi(query.Get("page")) // otherwise it is the first one
+	page = min(max(1, page), 1+(len(rows)-1)/rowsPerPage)
+	t.First, t.Last, t.Found = (page-1)*rowsPerPage+1, min(page*rowsPerPage, len(rows)), len(rows)
+	t.Shown = rows[t.First-1 : t.Last]
+	if page > 1 {
+		t.Previous = t.address(page - 1)
+	}
+	if t.Last < t.Found {
+		t.Next = t.address(page + 1)
+	}
+	return t
+}
+
+func (t table) address(page int) string {
+	query := url.Values{"find": {t.Find}, "sort": {t.sort}, "order": {t.order}, "page": {strconv.Itoa(page)}}
+	return "/?" + query.Encode() + "#roster-title"
+}
+
+// Order returns ascending or descending for the column that the table is sorted by, and otherwise "".
+func (t table) Order(column string) string {
+	if column != t.sort {
+		return ""
+	}
+	return t.order
+}
+
+// value returns what a column is sorted by.
+func (r deskRow) value(column string) float64 {
+	switch lab, isLab := strings.CutPrefix(column, "lab "); {
+	case isLab:
+		p, _ := inLab(r.Row, lab)
+		return share(p.Passed, p.Of)
+	case column == "points":
+		return r.Points
+	case column == "check":
+		return float64(r.Check)
+	case column == "last":
+		return float64(cmp.Or(r.Last, new(time.Time)).UnixMilli())
+	}
+	return float64(r.position)
+}
+
+// plain returns text without case and accents, so that emile finds Émile.
+func plain(text string) string {
+	return strings.ToLower(strings.Join(strings.FieldsFunc(norm.NFD.String(text), unicode.IsMark), ""))
+}
+
+// namesApart returns a text of an entry as HTML in which each name has a writing direction of its own. Otherwise, a
+// browser mixes the words of neighbouring names that are written from right to left.
+func namesApart(entry class.Attention, text string) template.HTML {
+	var names, pairs []string
+	for _, who := range append([]class.Concerned{{Name: entry.Name}}, entry.Students...) {
+		if strings.ContainsFunc(who.Name, func(r rune) bool { return r > unicode.MaxLatin1 }) {
+			names = append(names, template.HTMLEscapeString(who.Name), template.HTMLEscapeString(quote.Words(who.Name)))
+		}
+	}
+	slices.SortFunc(names, func(x, y string) int { return len(y) - len(x) }) // one may begin with another
+	for _, name := range names {
+		pairs = append(pairs, name, "<bdi>"+name+"</bdi>")
+	}
+	escaped := strings.NewReplacer(pairs...).Replace(template.HTMLEscapeString(text))
+	return template.HTML(escaped)
+}

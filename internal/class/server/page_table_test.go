@@ -1,0 +1,29 @@
+package server
+
+import (
+	"fmt"
+	"net/url"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/class/board"
+)
+
+func TestALargeClassIsSortedAndSearchedAcrossItsPages(t *testing.T) {
+	show := func(address string) table {
+		var rows []deskRow
+		for i := range 250 {
+			rows = append(rows, deskRow{Row: board.Row{Name: fmt.Sprint("Zoë ", i), Points: float64(i)}, position: i})
+		}
+		u, err := url.Parse(address)
+		require.NoError(t, err)
+		return tableOf(rows, u.Query())
+	}
+	best := show("/?sort=points&order=descending")
+	require.Equal(t, []any{100, "Zoë 249", ""}, []any{len(best.Shown), best.Shown[0].Name, best.Previous})
+	last := show(show(best.Next).Next)
+	require.Equal(t, []any{50, "Zoë 49", ""}, []any{len(last.Shown), last.Shown[0].Name, last.Next})
+	require.Equal(t, "Zoë 249", show("/?find=zoe+249&page=9").Shown[0].Name)
+	require.Empty(t, show("/?find=nobody&page=-1").Shown)
+}

@@ -1,0 +1,139 @@
+package server
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/assign"
+	"github.com/ddsctl/ddsctl/internal/class/standing"
+)
+
+// standingRules responds with the standing extensions and the marks for all students.
+func (s *Server) standingRules(w http.ResponseWriter, r *http.Request) {
+	rules, err := s.store.Standing(r.Context())
+	if err != nil {
+		s.broken(w, r, Entry{Action: "standing", Actor: instructor}, err)
+		return
+	}
+
+	s.answer(w, standing.Rules{
+		Extensions: append([]standing.Extension{}, rules.Extensions...),
+		Marks:      append([]standing.Mark{}, rules.Marks...),
+	})
+}
+
+// extendAll changes the standing extensions that a request lists, and responds with all of them.
+func (s *Server) extendAll(w http.ResponseWriter, r *http.Request) {
+	e := Entry{Action: "extend-all", Actor: instructor, Address: address(r), Outcome: done}
+	var changes []class.Extension
+	if err := read(w, r, maxAssignment, &changes); err != nil {
+		s.malformed(w, r, e, err)
+		return
+	}
+	if err := checkStanding(changes); err != nil {
+		s.notCorrected(w, r, e, err)
+		return
+	}
+
+	all, err := s.store.ExtendAll(r.Context(), changes...)
+	if err != nil {
+		s.notCorrected(w, r, e, err)
+		return
+	}
+
+	if len(changes) > 0 {
+		s.audit.add(e)
+	}
+	s.answer(w, all)
+}
+
+func checkStanding(changes []class.Extension) error {
+	for _, e := range changes {
+		if _, err := assign.Time(e.Standing, time.UTC); err == nil || (e.Student == "") == (e.Group == "") {
+			return refusef("a standing extension needs a student or a group, and a duration such as 2d")
+		}
+		if _, err := assign.Later(e.Standing, time.Time{}, time.UTC); err != nil && e.Standing != standing.Withdrawn {
+			return refusalError{err}
+		}
+	}
+	return nil
+}
+
+// markAll sets a mark for all present and future students.
+func (s *Server) markAll(w http.ResponseWriter, r *http.Request) {
+	e := Entry{Action: "mark", Actor: instructor, Address: address(r), Outcome: done}
+	var m class.SetMark
+	if err := read(w, r, maxCorrection, &m); err != nil {
+		s.malformed(w, r, e, err)
+		return
+	}
+	m.Lab = r.PathValue("lab")
+	m.Exercise = r.PathValue("exercise")
+
+	if m.Comment != nil {
+		s.notCorrected(w, r, e, refusef("a comment is about the work of one student"))
+		return
+	}
+
+	m, err := s.completed(m)
+	if err == nil {
+		err = s.store.ChangeStandingMarks(r.Context(), func(history []standing.Mark) ([]standing.Mark, error) {
+			return append(history, standing.Mark{SetMark: m}), nil
+		})
+	}
+	if err != nil {
+		s.notCorrected(w, r, e, err)
+		return
+	}
+
+	e.Detail = fmt.Sprintf("%s/%s to %g of %d points for everybody: %s", m.Lab, m.Exercise, m.Points, m.Worth, m.Reason)
+	s.audit.add(e)
+	w.WriteHeader(http.StatusNoContent)
+}
+
+// undoMarkAll takes back the last mark for all students in an exercise.
+func (s *Server) undoMarkAll(w http.ResponseWriter, r *http.Request) {
+	e := Entry{Action: "undo-mark", Actor: instructor, Address: address(r), Outcome: done}
+	m := class.SetMark{Lab: r.PathValue("lab"), Exercise: r.PathValue("exercise")}
+
+	last := -1
+	err := s.store.ChangeStandingMarks(r.Context(), func(history []standing.Mark) ([]standing.Mark, error) {
+		if last = standing.Applying(history, class.Student{}, m); last < 0 {
+			return history, nil
+		}
+		return slices.Delete(history, last, last+1), nil
+	})
+	found := last >= 0
+	if err == nil && !found {
+		found, err = s.undoCopiedMark(r.Context(), m)
+	}
+
+	switch {
+	case err != nil:
+		s.notCorrected(w, r, e, err)
+	case !found: // not 404, after which a released client undoes the mark of each student
+		const text = "%.64s/%.64s has no grade for all students, so there is nothing to undo"
+		s.notCorrected(w, r, e, refusef(text, m.Lab, m.Exercise))
+	default:
+		e.Detail = m.Lab + "/" + m.Exercise + " for everybody"
+		s.audit.add(e)
+		w.WriteHeader(http.StatusNoContent)
+	}
+}
+
+// except takes back the mark for all students for one of them, and reports whether such a mark applied. own is as for
+// standing.Applying.
+func (s *Server) except(ctx context.Context, who class.Student, own class.SetMark) (applied bool, err error) {
+	err = s.store.ChangeStandingMarks(ctx, func(history []standing.Mark) ([]standing.Mark, error) {
+		i := standing.Applying(history, who, own)
+		if applied = i >= 0; applied {
+			history[i].Except = append(history[i].Except, who.ID)
+		}
+		return history, nil
+	})
+	return applied, err
+}

@@ -1,0 +1,101 @@
+package class
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/handout"
+	"github.com/ddsctl/ddsctl/internal/class/member"
+	"github.com/ddsctl/ddsctl/internal/class/outbox"
+	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
+)
+
+// prerequisites returns the IDs of the exercises that must be passed before one, also indirectly, in the order in which
+// they unlock each other.
+func prerequisites(all []format.Exercise, id string, done progress.Lab) (ids []string) {
+	seen := map[string]bool{id: true}
+	var visit func(id string)
+	visit = func(id string) {
+		i := slices.IndexFunc(all, func(ex format.Exercise) bool { return ex.ID == id })
+		if i < 0 {
+			return
+		}
+		for _, need := range done.Missing(all[i]) {
+			if !seen[need] {
+				seen[need] = true
+				visit(need)
+				ids = append(ids, need)
+			}
+		}
+	}
+
+	visit(id)
+	return ids
+}
+
+// prerequisiteNotes tells the instructor which exercises an assignment needs, but does not contain.
+func prerequisiteNotes(ctx context.Context, taught taughtLabs, a class.Assignment) (notes []string, err error) {
+	for _, name := range a.Exercises {
+		slug, id, isSingle := strings.Cut(name, "/")
+		if !isSingle {
+			continue
+		}
+		lab, err := taught.lab(ctx, slug)
+		if err != nil {
+			return nil, err
+		}
+
+		isAssigned := func(need string) bool { return a.Has(slug, need) }
+		if needs := slices.DeleteFunc(prerequisites(lab.exercises, id, progress.Lab{}), isAssigned); len(needs) > 0 {
+			notes = append(notes, fmt.Sprintf("%s also needs %s, which this assignment does not contain",
+				name, strings.Join(needs, " and ")))
+		}
+	}
+	return notes, nil
+}
+
+// sayTasks tells a student what the exercises of an assignment still need, and which files they submit. assigned lists
+// LAB or LAB/EXERCISE.
+func sayTasks(ctx context.Context, con *console.Console, assignment string, assigned []string) {
+	said := map[string]bool{}
+	for _, name := range assigned {
+		slug, id, isSingle := strings.Cut(name, "/")
+		if note := programNote(slug); note != "" {
+			if !said[note] {
+				con.Say("%s: %s", assignment, note)
+			}
+			said[note] = true
+			continue
+		}
+		exercises := member.ExercisesOf(ctx, slug)
+
+		done, _ := progress.New("", nil).Load(slug) // without it, all prerequisites are named
+		if needs := prerequisites(exercises, id, done); len(needs) > 0 && done.Of(id).Passed == nil {
+			con.Say("%s: to unlock %s, first pass %s", assignment, name, strings.Join(needs, ", then "))
+		}
+
+		for _, ex := range exercises {
+			if ex.Edit != nil && (!isSingle || ex.ID == id) {
+				con.Say("%s: for %s/%s, your instructor gets %s", assignment, slug, ex.ID, outbox.Announcement(ex))
+			}
+		}
+	}
+}
+
+// programNote tells a student how to start a program or a brief. It returns "" for another lab.
+func programNote(lab string) string {
+	if outer, ok := strings.CutPrefix(lab, handout.StagesPrefix); ok {
+		return fmt.Sprintf("write the program with `ddsctl implement %s`; its source is submitted", outer)
+	}
+	if slices.Contains(handout.Briefs(), lab) {
+		return fmt.Sprintf("design the system with `ddsctl design %s`; its files are submitted",
+			strings.TrimPrefix(lab, labs.BriefPrefix))
+	}
+	return ""
+}

@@ -1,0 +1,108 @@
+package class
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/board"
+	"github.com/ddsctl/ddsctl/internal/class/client"
+	"github.com/ddsctl/ddsctl/lib/hint"
+)
+
+func assignmentNamed(all []class.Assignment, name string) (class.Assignment, error) {
+	i := slices.IndexFunc(all, func(a class.Assignment) bool { return a.Name == name })
+	if i < 0 {
+		err := fmt.Errorf("there is no assignment %q", name)
+		return class.Assignment{}, hint.Wrap(err, "`ddsctl class assign` lists them")
+	}
+	return all[i], nil
+}
+
+// onlyAssignment returns the grades for a gradebook, as if the class had only one of its assignments.
+func onlyAssignment(ctx context.Context, c *client.Client, all board.Export, name string) (board.Export, error) {
+	overview, err := c.Overview(ctx)
+	if err != nil {
+		return all, forOlderServer(err)
+	}
+	a, err := assignmentNamed(overview.Assignments, name)
+	if err != nil {
+		return all, err
+	}
+	if all.Assigned == nil {
+		return all, errOlderServer
+	}
+	out := all
+	out.Worth, out.NotDue, out.Excused = all.Assigned[name], nil, nil
+	out.Labs = slices.DeleteFunc(all.Labs, func(lab string) bool { return out.Worth[lab] == 0 })
+	out.Marks = slices.DeleteFunc(all.Marks, func(m board.Mark) bool { return m.Assignment != name })
+	isAboutOther := func(line class.Attention) bool {
+		if line.Assignment != "" || len(line.Assignments) > 0 {
+			return line.Assignment != name && !slices.Contains(line.Assignments, name)
+		}
+		return len(line.Exercises) > 0 && !slices.ContainsFunc(line.Exercises, func(exercise string) bool {
+			lab, id, _ := strings.Cut(exercise, "/")
+			return a.Includes(lab, id)
+		})
+	}
+	out.Attention = slices.DeleteFunc(all.Attention, isAboutOther)
+	out.ByReason = slices.DeleteFunc(all.ByReason, isAboutOther)
+	marks, students := map[string][]board.Mark{}, map[string]class.Student{}
+	for _, m := range out.Marks {
+		marks[m.Student] = append(marks[m.Student], m)
+	}
+	for _, s := range overview.Students {
+		students[s.ID] = s
+	}
+	for i := range out.Students {
+		row := &out.Students[i]
+		parts := addUp(row, out, marks[row.ID])
+		switch who := students[row.ID]; {
+		case a.Excuses(who):
+			out.Excused, row.Worth = append(out.Excused, parts...), 0
+		case a.DueFor(who).After(out.Time):
+			out.NotDue = append(out.NotDue, parts...)
+		}
+	}
+	return out, nil
+}
+
+// addUp replaces the totals that a gradebook shows with those of some marks, and returns the part of each lab.
+func addUp(row *board.Row, of board.Export, marks []board.Mark) (parts []board.Part) {
+	plus := func(sum *float64, points float64) { *sum = math.Round((*sum+points)*100) / 100 }
+	row.Points, row.DoubtfulPoints, row.ExtraPoints = 0, 0, 0
+	row.Worth, row.Late = 0, 0
+	row.Labs = []board.Progress{}
+	for _, lab := range of.Labs {
+		p := board.Progress{Lab: lab, Worth: of.Worth[lab]}
+		isStarted := false
+		for _, m := range marks {
+			if m.Lab != lab {
+				continue
+			}
+			isStarted = true
+			if m.Late {
+				row.Late++
+			}
+			switch {
+			case m.Counts:
+				plus(&p.Points, m.Points)
+			case m.Judged.Doubtful() && !m.Accepted:
+				plus(&row.DoubtfulPoints, m.Points)
+			default:
+				plus(&row.ExtraPoints, m.Points)
+			}
+		}
+		plus(&row.Points, p.Points)
+		row.Worth += p.Worth
+		if isStarted {
+			row.Labs = append(row.Labs, p)
+		}
+		part := board.Part{Student: row.ID, Lab: lab, Points: p.Points, Worth: p.Worth, Started: isStarted}
+		parts = append(parts, part)
+	}
+	return parts
+}

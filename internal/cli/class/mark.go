@@ -1,0 +1,277 @@
+package class
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/board"
+	"github.com/ddsctl/ddsctl/internal/class/client"
+	"github.com/ddsctl/ddsctl/internal/class/member"
+	"github.com/ddsctl/ddsctl/internal/class/standing"
+	"github.com/ddsctl/ddsctl/internal/cli/command"
+	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/console/exit"
+	"github.com/ddsctl/ddsctl/lib/hint"
+)
+
+type classMarkOptions struct {
+	grading
+	whom
+	undo bool
+	// mark has the points and the reason for all of the exercises.
+	mark      class.SetMark
+	exercises []string
+}
+
+func newMarkCommand(con *console.Console) *cobra.Command {
+	var o classMarkOptions
+	var text string
+	cmd := &cobra.Command{
+		Use:   "mark STUDENT... LAB/EXERCISE... [POINTS]",
+		Short: "Set students' points in an exercise, or comment on their work",
+		Long: `Replaces the calculated points, whatever the student has submitted or submits
+later. They count in full, even if the work is late or doubtful, or had wrong
+answers. The student sees the reason, and it is in the export and the audit log.
+
+--all sets them for every student, including those who enrol later.
+--undo restores the points that you set before, or else the calculated ones.
+With --all, it leaves the grades that you set for single students alone.
+
+--comment changes no points. It replaces your earlier comment, and an empty one
+removes that. Students read reasons and comments in "ddsctl class status". For
+those who hand in files, "ddsctl class export" has them in a column for feedback.
+
+` + instructorWords,
+		Example: `  ddsctl class mark 'Ada Lovelace' join-barrier/straggler 0.5 --reason 'explained in the office hour'
+  ddsctl class mark 'Ada Lovelace' join-barrier/straggler --undo
+  ddsctl class mark 'Ada Lovelace' faas-2fa/once --comment 'see line 12: a retry makes a new code'
+  ddsctl class mark --all join-barrier/straggler 1 --reason 'the question was unclear' --dry-run`,
+		Args: command.Positional(cobra.MinimumNArgs(1)),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if cmd.Flags().Changed("comment") {
+				o.mark.Comment = new(strings.TrimSpace(text))
+			}
+			if err := o.parse(args); err != nil {
+				return err
+			}
+			return o.run(cmd.Context(), con, func(con *console.Console, c *client.Client, before board.Export) error {
+				return classMark(cmd.Context(), con, c, before, o)
+			})
+		},
+	}
+	o.addFlags(cmd)
+	o.addAllFlag(cmd)
+	cmd.Flags().StringVar(&o.mark.Reason, "reason", "", "why you set the points; the student sees it")
+	cmd.Flags().BoolVar(&o.undo, "undo", false, "undo the last points that you set")
+	cmd.Flags().StringVar(&text, "comment", "", "instead of points, give the student this `text` about the work")
+	command.Excludes(cmd, "undo", "reason")
+	return cmd
+}
+
+// parse reads the students, the exercises and the points.
+func (o *classMarkOptions) parse(args []string) (err error) {
+	if args, err = o.take(args); err != nil {
+		return err
+	}
+	var points []string
+	o.exercises = args
+	if last := len(args) - 1; last > 0 && !isExercise(args[last]) {
+		o.exercises, points = args[:last], args[last:]
+	}
+	if err := checkExercises(o.exercises); err != nil {
+		return err
+	}
+	switch {
+	case o.undo && len(points) > 0:
+		return exit.Usagef("--undo takes no points")
+	case o.mark.Comment != nil && o.undo:
+		return exit.Usagef("--undo is for points; to remove a comment, use --comment ''")
+	case o.mark.Comment != nil && (len(points) > 0 || o.mark.Reason != ""):
+		return exit.Usagef("--comment changes no points; to set points with an explanation, use only --reason")
+	case o.undo || o.mark.Comment != nil:
+		return nil
+	case len(points) == 0 && o.mark.Reason != "":
+		return exit.Usagef("the points are missing: write them after %s, or use --comment instead of --reason",
+			args[len(args)-1])
+	case len(points) == 0:
+		return exit.Usagef("the points are missing: write them after %s", args[len(args)-1])
+	case strings.TrimSpace(o.mark.Reason) == "":
+		return exit.Usagef("a grade needs --reason, for example --reason 'the laptop broke'")
+	}
+	o.mark.Points, err = strconv.ParseFloat(points[0], 64)
+	if err != nil || math.IsNaN(o.mark.Points) || math.IsInf(o.mark.Points, 0) {
+		return exit.Usagef("%q is not a number of points: write it like 2 or 0.5", points[0])
+	}
+	return nil
+}
+
+func classMark(ctx context.Context, con *console.Console, c *client.Client, before board.Export,
+	o classMarkOptions,
+) error {
+	rows, err := o.among(ctx, c, before)
+	if err != nil {
+		return err
+	}
+	for _, name := range o.exercises {
+		o.mark.Lab, o.mark.Exercise, _ = strings.Cut(name, "/")
+		if o.mark.Comment != nil {
+			if err := comment(ctx, con, c, rows, o.mark); err != nil {
+				return err
+			}
+			continue
+		}
+
+		switch err := o.store(ctx, c, rows, before.Marks); {
+		case errors.Is(err, errNoMarkForAll):
+			con.Say("%s has no grade for all students, so there is nothing to undo; "+
+				"to undo the grades of single students, name them instead of --all", name)
+			continue
+		case err != nil:
+			return forOlderServer(err)
+		}
+		if len(rows) != 1 {
+			continue
+		}
+		m, err := markOf(ctx, c, rows[0], o.mark.Lab, o.mark.Exercise)
+		if err != nil {
+			return err
+		}
+		sayMark(con, m)
+	}
+	return nil
+}
+
+// comment stores a comment on the work of some students in one exercise.
+func comment(ctx context.Context, con *console.Console, c *client.Client, rows []board.Row, set class.SetMark) error {
+	name := set.Lab + "/" + set.Exercise
+	var commented, without []string
+	for _, row := range rows {
+		m, err := markOf(ctx, c, row, set.Lab, set.Exercise)
+		if err != nil {
+			return err
+		}
+		if m.Worth == 0 {
+			without = append(without, row.Name)
+			continue
+		}
+		if err := c.SetMark(ctx, row.ID, set); err != nil {
+			return forOlderServer(err)
+		}
+		commented = append(commented, row.Name)
+	}
+
+	switch who := strings.Join(commented, ", "); {
+	case who == "":
+		return hint.Wrap(fmt.Errorf("there is no work in %s to comment on", name),
+			"`ddsctl class export -o csv` lists the exercises that each student has tried")
+	case *set.Comment == "":
+		con.Say("%s: removed the comment for %s", name, who)
+	default:
+		con.Say("%s: saved the comment for %s", name, who)
+	}
+	if len(without) > 0 {
+		con.Say("no work to comment on from: %s", strings.Join(without, ", "))
+	}
+	return nil
+}
+
+// store sets the mark of one exercise for some students, or takes it back.
+func (o classMarkOptions) store(ctx context.Context, c *client.Client, rows []board.Row, marks []board.Mark) error {
+	if o.all {
+		if needsCopies, err := o.storeForAll(ctx, c); !needsCopies {
+			return err
+		}
+		if o.undo && !o.isCopiedToAll(rows, marks) {
+			return errNoMarkForAll
+		}
+	}
+
+	for _, row := range rows {
+		var err error
+		if o.undo {
+			err = c.UndoMark(ctx, row.ID, o.mark.Lab, o.mark.Exercise)
+		} else {
+			err = c.SetMark(ctx, row.ID, o.mark)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+var errNoMarkForAll = errors.New("no grade for all students")
+
+// storeForAll sets the mark for all students, or takes it back. It reports whether the server is too old for that, and
+// needs a copy of the mark for each student.
+func (o classMarkOptions) storeForAll(ctx context.Context, c *client.Client) (needsCopies bool, err error) {
+	if o.undo {
+		err = c.UndoMarkForAll(ctx, o.mark.Lab, o.mark.Exercise)
+	} else {
+		err = c.SetMarkForAll(ctx, o.mark)
+	}
+	if errors.Is(forOlderServer(err), errOlderServer) {
+		return true, nil
+	}
+
+	nothingToUndo := []int{http.StatusUnprocessableEntity, http.StatusNotFound}
+	refusal, isRefusal := errors.AsType[*client.Refusal](err)
+	if isRefusal && o.undo && slices.Contains(nothingToUndo, refusal.Status) {
+		return false, errNoMarkForAll
+	}
+	return false, err
+}
+
+// isCopiedToAll reports whether the same mark was set for every student, with the same reason.
+func (o classMarkOptions) isCopiedToAll(rows []board.Row, marks []board.Mark) bool {
+	set := map[string][]class.SetMark{}
+	for _, m := range marks {
+		if m.Set {
+			own := class.SetMark{Lab: m.Lab, Exercise: m.Exercise, Points: m.Points, Reason: m.Why}
+			set[m.Student] = append(set[m.Student], own)
+		}
+	}
+
+	var ofEach [][]class.SetMark
+	for _, row := range rows {
+		ofEach = append(ofEach, set[row.ID])
+	}
+	_, found := standing.Copied(ofEach, o.mark.Lab, o.mark.Exercise)
+	return found
+}
+
+// markOf returns a student's mark. It is worth 0 points if the student has none for the exercise.
+func markOf(ctx context.Context, c *client.Client, row board.Row, lab, id string) (board.Mark, error) {
+	marks, err := c.Marks(ctx, row.ID)
+	m := member.Standing{Marks: marks}.Mark(lab, id)
+	m.Name = row.Name
+	m.Lab, m.Exercise = lab, id
+	return m, err
+}
+
+// sayMark tells the instructor what a mark adds to the student's total.
+func sayMark(con *console.Console, m board.Mark) {
+	name := m.Name + ": " + m.Lab + "/" + m.Exercise
+	points := console.Points(m.Points)
+	switch {
+	case m.Worth == 0:
+		con.Say("%s has no grade, because nothing was submitted", name)
+	case m.Excused:
+		con.Say("%s has %s of %d points, which do not count: the student is excused", name, points, m.Worth)
+	case m.Counts:
+		con.Say("%s counts with %s of %d points", name, points, m.Worth)
+	case m.Judged.Doubtful() && !m.Accepted:
+		con.Say("%s has %s of %d points, which do not count while it is doubtful", name, points, m.Worth)
+	default:
+		con.Say("%s has %s of %d points, which do not count: it is optional or not assigned", name, points, m.Worth)
+	}
+}

@@ -1,0 +1,315 @@
+// Package dash contains `ddsctl dash`, and connects the dashboard with labs, lessons and other commands.
+package dash
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/ddsctl/ddsctl/internal/cli/command"
+	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/console/exit"
+	"github.com/ddsctl/ddsctl/internal/console/overwrite"
+	"github.com/ddsctl/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/picture"
+	"github.com/ddsctl/ddsctl/lib/draw/theme"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/collect"
+	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
+	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/record"
+)
+
+type dashOptions struct {
+	record   string
+	replay   string
+	snapshot string
+	size     string
+	after    time.Duration
+	speed    float64
+	theme    string
+	ascii    bool
+	still    bool
+	cut      bool // --after was given, so it also applies to a recording
+	interval time.Duration
+	steps    []moment.Played // of a recorded lesson, at whose moments an animation rests
+	open     func(replay string) (io.ReadCloser, error)
+}
+
+// NewCommand returns `ddsctl dash`. The dashboard's actions are command lines, which it passes to execute.
+func NewCommand(ws *workspace.Workspace, execute Executor) *cobra.Command {
+	o := dashOptions{open: openRecording}
+	cmd := &cobra.Command{
+		Use:   "dash [LAB]",
+		Short: "Open the live dashboard of a lab, and break things with a key",
+		Long: `Opens the live dashboard of a running lab: topology with the rate of every link,
+traffic, latencies, nodes, events, logs, individual requests, guide and exercises.
+Keys and the command palette (:) do what the command line does, and show the
+matching command. Space pauses the dashboard, and lets you go back in time.
+Press ? for the list of keys.
+
+If no lab is running, the dashboard opens the catalogue. Without an engine, it
+offers a recording of the lab's first experiment, with the same keys.`,
+		Example: `  ddsctl dash                                     the running lab, or the catalogue
+  ddsctl dash sharded-redis --record demo.cast    record the screen, for asciinema and --replay
+  ddsctl dash --record demo.jsonl                 record the data instead, which --replay can draw again
+  ddsctl dash --replay demo.jsonl --speed 4
+  ddsctl dash --replay sharded-redis              the built-in recording of a lab
+  ddsctl dash --snapshot lab.svg --size 120x40    save one frame as an image (svg, png) or text (txt, -)
+  ddsctl dash --snapshot lab.gif --after 20s      save twenty seconds as an animation`,
+		SuggestFor:        []string{"dashboard", "tui", "ui", "gui", "top", "monitor"},
+		Args:              command.Positional(cobra.MaximumNArgs(1)),
+		ValidArgsFunction: command.CompleteLab(ws),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if gif := filepath.Ext(o.snapshot) == ".gif"; !gif && (o.replay == "" || o.snapshot != "") {
+				command.Unused(cmd, "on a running lab or a single frame", "speed")
+			}
+			o.cut = cmd.Flags().Changed("after") && o.snapshot != ""
+			return dashOrRecording(cmd.Context(), ws, o, execute, args)
+		},
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&o.record, "record", "", "record to this file: the screen as an asciicast (.cast), or the data (.jsonl)")
+	flags.StringVar(&o.replay, "replay", "", "replay a recording (.cast, .jsonl or .jsonl.zst), or a lab by its name")
+	flags.StringVar(&o.snapshot, "snapshot", "", "save one frame (.svg, .png, .txt; - prints text) or an animation (.gif) to this file, and exit")
+	flags.StringVar(&o.size, "size", "120x40", "size of --snapshot, in columns x rows")
+	flags.DurationVar(&o.after, "after", 10*time.Second, "how long to watch the lab or the recording before --snapshot saves a frame, or how long its animation is")
+	flags.Float64Var(&o.speed, "speed", 1, "playback speed of --replay and of animations")
+	flags.StringVar(&o.theme, "theme", "auto", "colour theme: auto, dark, light or none")
+	flags.BoolVar(&o.ascii, "ascii", false, "draw with ASCII characters only")
+	flags.BoolVar(&o.still, "still", false, "do not animate links")
+	flags.DurationVar(&o.interval, "interval", collect.DefaultInterval, "refresh interval, at least 100ms")
+	command.Excludes(cmd, "snapshot", "record")
+	command.Excludes(cmd, "replay", "interval")
+	command.Needs(cmd, "size", "snapshot")
+	command.Needs(cmd, "after", "snapshot")
+	_ = cmd.RegisterFlagCompletionFunc("theme", cobra.FixedCompletions([]string{"auto", "dark", "light", "none"}, cobra.ShellCompDirectiveNoFileComp))
+	command.LabArgument(cmd)
+	return cmd
+}
+
+func dash(ctx context.Context, ws *workspace.Workspace, o dashOptions, execute Executor, args []string) error {
+	options, err := dashLook(ws.Console, o)
+	if err != nil {
+		return err
+	}
+	width, height, err := frameSize(o.size)
+	switch {
+	case err != nil:
+		return err
+	case o.speed <= 0:
+		return exit.Usagef("--speed %g is too low: use a number above 0", o.speed)
+	case o.interval < 100*time.Millisecond:
+		return exit.Usagef("--interval %v is too short: use at least 100ms", o.interval)
+	case o.replay != "" && len(args) > 0:
+		return exit.Usagef("--replay does not use a running lab: leave out %q", args[0])
+	}
+	if o.replay != "" {
+		if err := o.checkOutputs(o.replay); err != nil {
+			return err
+		}
+		return dashReplay(ctx, ws.Console, o, options, width, height)
+	}
+	home := &dashHome{ws: ws, interval: o.interval, past: newDashPast(), checkOutputs: o.checkOutputs}
+	options.Heard = home.past.add
+	options.Home, options.Commander = home, filteredCommander{dashCommander{ws.Config, execute}, home}
+	if options.Session, err = home.first(ctx, args); err != nil {
+		if len(args) == 0 || o.snapshot != "" || !home.offers(ctx, args[0]) {
+			return err
+		}
+		options.Choose = args[0]
+	}
+	if o.snapshot == "" {
+		err := dashRun(ctx, ws.Console, o, options)
+		home.past.save(time.Now())
+		if err == nil {
+			home.sayActiveFaults(ctx)
+		}
+		return err
+	}
+	if options.Session == nil {
+		_, err := ws.Find(ctx, "")
+		return hint.Wrap(fmt.Errorf("no lab to draw: %v", err), "%s", hint.Of(err)) //nolint:errorlint // exit code 1
+	}
+	defer func() { _ = options.Session.Close() }()
+	return dashStill(ctx, ws.Console, o, options, width, height, max(int(o.after/o.interval), 2))
+}
+
+// checkOutputs refuses to write a recording or a picture over a file that the dashboard reads.
+func (o dashOptions) checkOutputs(inputs ...string) error {
+	if o.snapshot != "" {
+		return overwrite.Check("--snapshot", o.snapshot, inputs...)
+	}
+	return overwrite.Check("--record", o.record, inputs...)
+}
+
+// dashLook chooses the theme based on flags and environment variables.
+func dashLook(con *console.Console, o dashOptions) (tui.Options, error) {
+	none := con.NoColor || os.Getenv("NO_COLOR") != "" || os.Getenv("TERM") == "dumb"
+	options := tui.Options{Now: time.Now, Still: o.still, Theme: theme.Options{ASCII: o.ascii || con.ASCII(), NoColor: none}}
+	switch o.theme {
+	case "auto":
+		options.AutoTheme = !none
+	case "dark":
+	case "light":
+		options.Theme.Light = true
+	case "none":
+		options.Theme.NoColor = true
+	default:
+		return options, exit.Usagef("unknown theme: --theme %s: use auto, dark, light or none", o.theme)
+	}
+	return options, nil
+}
+
+func frameSize(text string) (width, height int, err error) {
+	left, right, ok := strings.Cut(text, "x")
+	width, errW := strconv.Atoi(left)
+	height, errH := strconv.Atoi(right)
+	const most = 1000
+	if !ok || errW != nil || errH != nil || width < 1 || height < 1 || width > most || height > most {
+		return 0, 0, exit.Usagef("invalid size: --size %s: use COLUMNSxROWS, such as 120x40", text)
+	}
+	return width, height, nil
+}
+
+// dashRun runs the dashboard on the terminal.
+func dashRun(ctx context.Context, con *console.Console, o dashOptions, options tui.Options) (err error) {
+	if _, ok := console.Terminal(con.Stdout); !ok {
+		return hint.Wrap(errors.New("the dashboard needs a terminal"), "without a terminal, print one frame with `ddsctl dash --snapshot -`, or the data with `ddsctl lab watch -o json`")
+	}
+	terminal := tui.Terminal{Out: con.Stdout}
+	if o.record != "" {
+		file, err := os.Create(o.record)
+		if err != nil {
+			return fmt.Errorf("start the recording: %w", err)
+		}
+		defer func() { err = errors.Join(err, file.Close()) }()
+		if filepath.Ext(o.record) == ".jsonl" {
+			figures := record.NewSnapshots(file)
+			options.Opened = func(s *tui.Session) { figures.Describe(s.Views) }
+			remember := options.Heard
+			options.Heard = func(s telemetry.Snapshot) error {
+				if remember != nil {
+					_ = remember(s)
+				}
+				return figures.Write(s)
+			}
+		} else {
+			cast, err := record.NewCast(file, con.Width(con.Stdout), con.Height(con.Stdout), "ddsctl dash", time.Now)
+			if err != nil {
+				return err
+			}
+			terminal.Recorder, options.Resized = cast, cast.Resize
+			defer func() { err = errors.Join(err, cast.Err()) }()
+		}
+	}
+	return tui.Run(ctx, options, terminal)
+}
+
+// dashReplay plays a recording: of the screen as it was, or of the data in a dashboard.
+func dashReplay(ctx context.Context, con *console.Console, o dashOptions, options tui.Options, width, height int) error {
+	recording, err := stoppable.Call(ctx, func() (recorded, error) { return readRecording(ctx, o.replay, o.open) })
+	if err != nil {
+		return err
+	}
+	if cast := recording.Cast; cast != nil {
+		if o.snapshot != "" {
+			return exit.Usagef("--snapshot needs a recording of the data, not of the screen: record one with --record FILE.jsonl")
+		}
+		if o.record != "" || o.theme != "auto" || o.ascii || o.still {
+			con.Warn("--record, --theme, --ascii and --still have no effect on a recording of the screen")
+		}
+		return playCast(ctx, con, cast, o.speed)
+	}
+	first, steps := recording.Snapshots[0], recording.steps(ctx)
+	if o.cut {
+		recording.Snapshots = slices.DeleteFunc(recording.Snapshots, func(s telemetry.Snapshot) bool { return s.Time.Sub(first.Time) > max(o.after, 0) })
+	}
+	options.Session = &tui.Session{Project: first.Project, Lab: first.Lab, Replay: true, Views: recording.Views}
+	addFromCatalogue(ctx, options.Session)
+	if o.snapshot != "" {
+		options.Session.Source, o.steps = recording.source(steps, 0), steps
+		return dashStill(ctx, con, o, options, width, height, len(recording.Snapshots))
+	}
+	options.Session.Source = recording.source(steps, o.speed)
+	return dashRun(ctx, con, o, options)
+}
+
+// dashStill saves a single frame, or an animation.
+func dashStill(ctx context.Context, con *console.Console, o dashOptions, options tui.Options, width, height, snapshots int) error {
+	if filepath.Ext(o.snapshot) == ".gif" {
+		return dashFilm(ctx, con, o, options, width, height, snapshots)
+	}
+	if o.snapshot == "-" && options.AutoTheme {
+		options.Theme.Light = con.LightBackground()
+	}
+	canvas, look, err := tui.Still(ctx, options, width, height, snapshots)
+	if err != nil {
+		return err
+	}
+	if o.snapshot == "-" {
+		_, err := fmt.Fprintln(con.Stdout, con.Encode(canvas, options.Theme, con.Color(con.Stdout)))
+		return err
+	}
+	write := map[string]func(*os.File) error{
+		".svg": func(f *os.File) error {
+			return picture.SVG(f, canvas, look, "ddsctl dash "+options.Session.Project)
+		},
+		".png": func(f *os.File) error { return picture.PNG(f, canvas, look) },
+		".txt": func(f *os.File) error {
+			_, err := fmt.Fprintln(f, canvas.Encode(&cell.Palette{Plain: true, ASCII: look.ASCII}))
+			return err
+		},
+	}[filepath.Ext(o.snapshot)]
+	if write == nil {
+		return exit.Usagef("--snapshot %s: unknown file type: use .svg, .png, .gif or .txt, or - for standard output", o.snapshot)
+	}
+	return keepPicture(con, o.snapshot, write)
+}
+
+// dashFilm saves an animation of the lab.
+func dashFilm(ctx context.Context, con *console.Console, o dashOptions, options tui.Options, width, height, snapshots int) error {
+	var film picture.Film
+	var first time.Time
+	err := tui.Film(ctx, options, width, height, snapshots, func(canvas *cell.Canvas, look *theme.Theme, at time.Time) error {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if first.IsZero() {
+			first = at
+		}
+		played := time.Duration(float64(at.Sub(first)) / o.speed)
+		return film.Add(canvas, look, played+moment.PausedBefore(o.steps, at))
+	})
+	if errors.Is(err, picture.ErrFilmTooLong) {
+		return hint.Wrap(err, "play it faster, for example with --speed 4")
+	}
+	if err != nil {
+		return err
+	}
+	return keepPicture(con, o.snapshot, func(f *os.File) error { return film.Write(f) })
+}
+
+func keepPicture(con *console.Console, path string, write func(*os.File) error) error {
+	file, err := os.Create(path)
+	if err != nil {
+		return fmt.Errorf("write the image: %w", err)
+	}
+	if err := errors.Join(write(file), file.Close()); err != nil {
+		return fmt.Errorf("write the image: %w", err)
+	}
+	con.Say("wrote %s", path)
+	return nil
+}

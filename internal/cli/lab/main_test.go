@@ -1,0 +1,10 @@
+package lab
+
+import (
+	"os"
+	"testing"
+
+	"github.com/ddsctl/ddsctl/lib/ostest"
+)
+
+func TestMain(m *testing.M) { os.Exit(ostest.RunIsolated(m)) }

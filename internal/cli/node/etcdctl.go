@@ -1,0 +1,102 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/ddsctl/ddsctl/images/node/etcdctl"
+	"github.com/ddsctl/ddsctl/internal/cli/command"
+	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/console/exit"
+)
+
+// etcdctlOptions are the flags that all commands of etcdctl share.
+type etcdctlOptions struct {
+	endpoints []string
+	timeout   time.Duration
+}
+
+func newEtcdctlCommand(con *console.Console) *cobra.Command {
+	o := etcdctlOptions{endpoints: strings.Split(cmp.Or(os.Getenv("ETCDCTL_ENDPOINTS"), "http://127.0.0.1:2379"), ","), timeout: 5 * time.Second}
+	cmd := command.Group("etcdctl", "Query etcd", "Queries etcd, like the program etcdctl.",
+		o.get(con), o.put(con), o.del(con), o.watch(con),
+		o.command("move-leader MEMBER", "Transfer the leadership to another member", 1, func(ctx context.Context, c *etcdctl.Client, args []string) error {
+			return c.MoveLeader(ctx, con.Stdout, args[0])
+		}),
+		command.Group("member", "Manage the members of the cluster", "Manages the members of the cluster.", o.command("list", "List the members", 0, func(ctx context.Context, c *etcdctl.Client, _ []string) error {
+			return c.Members(ctx, con.Stdout)
+		})),
+		command.Group("endpoint", "Inspect the endpoints", "Inspects the endpoints.", o.command("status", "Show the status of each endpoint", 0, func(ctx context.Context, c *etcdctl.Client, _ []string) error {
+			return c.Status(ctx, con.Stdout)
+		})),
+	)
+	cmd.PersistentFlags().StringSliceVar(&o.endpoints, "endpoints", o.endpoints, "addresses of members")
+	cmd.PersistentFlags().DurationVar(&o.timeout, "command-timeout", o.timeout, "timeout of a command")
+	return cmd
+}
+
+// command returns a command that takes count arguments and sends a single request to the cluster.
+func (o *etcdctlOptions) command(use, short string, count int, ask func(context.Context, *etcdctl.Client, []string) error) *cobra.Command {
+	return &cobra.Command{Use: use, Short: short, Args: command.Positional(cobra.ExactArgs(count)), RunE: func(cmd *cobra.Command, args []string) (err error) {
+		client, err := etcdctl.Connect(o.endpoints)
+		if err != nil {
+			return err
+		}
+		defer func() { err = errors.Join(err, client.Close()) }()
+		ctx, cancel := cmd.Context(), context.CancelFunc(func() {})
+		if o.timeout > 0 && cmd.Name() != "watch" {
+			ctx, cancel = context.WithTimeout(ctx, o.timeout)
+		}
+		defer cancel()
+		return ask(ctx, client, args)
+	}}
+}
+
+func (o *etcdctlOptions) get(con *console.Console) *cobra.Command {
+	var options etcdctl.GetOptions
+	consistency := "l"
+	cmd := o.command("get KEY", "Print a key and its value", 1, func(ctx context.Context, c *etcdctl.Client, args []string) error {
+		if options.Serializable = consistency == "s"; !options.Serializable && consistency != "l" {
+			return exit.Usagef("unknown consistency: --consistency %s: use l (linearizable) or s (serializable)", consistency)
+		}
+		return c.Get(ctx, con.Stdout, args[0], options)
+	})
+	cmd.Flags().BoolVar(&options.Prefix, "prefix", false, "get all keys with this prefix")
+	cmd.Flags().BoolVar(&options.ValueOnly, "print-value-only", false, "print values only")
+	cmd.Flags().BoolVar(&options.KeysOnly, "keys-only", false, "print keys only")
+	cmd.Flags().BoolVar(&options.Metric, "metric", false, "print the first line of each value as a Prometheus metric")
+	cmd.Flags().StringVar(&consistency, "consistency", consistency, "l: what the cluster agrees on; s: what this member has")
+	return cmd
+}
+
+func (o *etcdctlOptions) put(con *console.Console) *cobra.Command {
+	return o.command("put KEY VALUE", "Set a key", 2, func(ctx context.Context, c *etcdctl.Client, args []string) error {
+		return c.Put(ctx, con.Stdout, args[0], args[1])
+	})
+}
+
+func (o *etcdctlOptions) del(con *console.Console) *cobra.Command {
+	var prefix bool
+	cmd := o.command("del KEY", "Delete a key", 1, func(ctx context.Context, c *etcdctl.Client, args []string) error {
+		return c.Delete(ctx, con.Stdout, args[0], prefix)
+	})
+	cmd.Flags().BoolVar(&prefix, "prefix", false, "get all keys with this prefix")
+	return cmd
+}
+
+func (o *etcdctlOptions) watch(con *console.Console) *cobra.Command {
+	var prefix bool
+	var count int
+	cmd := o.command("watch KEY", "Print every change of a key", 1, func(ctx context.Context, c *etcdctl.Client, args []string) error {
+		return c.Watch(ctx, con.Stdout, args[0], prefix, count)
+	})
+	cmd.Flags().BoolVar(&prefix, "prefix", false, "watch all keys with this prefix")
+	cmd.Flags().IntVar(&count, "count", 0, "exit after this number of changes (0: never)")
+	return cmd
+}

@@ -1,0 +1,42 @@
+package console
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"charm.land/lipgloss/v2"
+
+	"github.com/ddsctl/ddsctl/internal/console/exit"
+	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/lib/hint"
+)
+
+// Report prints err and its hint to stderr, and returns the exit code. Errors are printed nowhere else.
+func (c *Console) Report(ctx context.Context, err error) int {
+	if err == nil {
+		return exit.Done
+	}
+	var status exit.Status
+	if errors.As(err, &status) {
+		return int(status)
+	}
+	label, arrow := "error:", "next:"
+	if c.Color(c.Stderr) {
+		label = lipgloss.NewStyle().Foreground(lipgloss.Red).Bold(true).Render(label)
+		arrow = lipgloss.NewStyle().Foreground(lipgloss.Cyan).Render(arrow)
+	}
+	if ctx.Err() != nil {
+		_, _ = fmt.Fprintf(c.Stderr, "%s interrupted\n", label)
+	} else {
+		_, _ = fmt.Fprintf(c.Stderr, "%s %s\n", label, strings.TrimSpace(output.Plain(err.Error())))
+	}
+	if next := hint.Of(err); next != "" {
+		_, _ = fmt.Fprintf(c.Stderr, "%s  %s\n", arrow, strings.ReplaceAll(output.Plain(next), "\n", "\n       "))
+	}
+	if ctx.Err() != nil {
+		return exit.Failed
+	}
+	return exit.Code(err)
+}

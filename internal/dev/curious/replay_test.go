@@ -1,0 +1,148 @@
+package curious
+
+import (
+	"cmp"
+	"encoding/json"
+	"flag"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/theme"
+	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/record"
+	"github.com/ddsctl/ddsctl/tui/topology"
+)
+
+var folder = flag.String("runs", "testdata", "the folder of the saved runs")
+
+// A run is saved in two files. `ddsctl dash --replay` plays the first.
+const snapshotsSuffix, triesSuffix = ".jsonl.zst", ".tries.json"
+
+func TestTheDashboardIsTrueInRecordedRuns(t *testing.T) {
+	files, err := filepath.Glob(filepath.Join(*folder, "*"+triesSuffix))
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		run := strings.TrimSuffix(file, triesSuffix)
+		t.Run(filepath.Base(run), func(t *testing.T) {
+			t.Parallel()
+			judge(t, run)
+		})
+	}
+}
+
+// judge applies the rules to each frame of a saved run. It prints the first frame of a try that breaks a rule.
+func judge(t *testing.T, run string) {
+	seen, err := recording.Load(run + snapshotsSuffix)
+	require.NoError(t, err)
+	text, err := os.ReadFile(run + triesSuffix)
+	require.NoError(t, err)
+	var tries []try
+	require.NoError(t, json.Unmarshal(text, &tries))
+
+	judged, rejected, harmful := 0, 0, 0
+	broken := map[string][]string{} // the rules, by the title of the try
+	inEffect := map[string]bool{}
+	eachFrame(t, seen, tries, func(one try, f frame) {
+		wrong := slices.DeleteFunc(slices.Sorted(maps.Keys(rules)), func(r string) bool { return rules[r](one, f) })
+		for _, rule := range wrong {
+			if !slices.Contains(broken[one.Title], rule) {
+				broken[one.Title] = append(broken[one.Title], rule)
+				t.Errorf("%s breaks the rule: %s (at %.1f s, healed at %.1f s) %v\n%s\n%s", one.Title, rule,
+					f.Time.Sub(one.Done).Seconds(), one.Healing.Sub(one.Done).Seconds(), f.strains,
+					f.selected, f.wide)
+			}
+		}
+		judged++
+		rejected += min(len(wrong), 1)
+		if harmed(f.Snapshot) || strings.HasPrefix(one.Title, casePrefix) { // a case names its harm
+			harmful++
+		}
+		if !one.Refused && one.Recovered && f.Time.After(one.Done.Add(showWithin)) && f.Time.Before(one.Healing) {
+			inEffect[one.Title] = true
+		}
+	})
+	t.Logf("rejected %d of %d frames, in %d of %d tries; %d tries were seen from their effect to the recovery",
+		rejected, judged, len(broken), len(tries), len(inEffect))
+	assert.Greater(t, len(inEffect), len(tries)*3/4, "too few tries were seen from their effect to the recovery")
+	assert.Positive(t, harmful, "no try has harmed a request")
+}
+
+// eachFrame draws a run in dashboards of several sizes, and passes on the frames that belong to a try.
+func eachFrame(t *testing.T, seen recording.Recording, tries []try, see func(try, frame)) {
+	const viewWidth = 80
+	plain := record.Replay{Recorded: seen.Snapshots}
+	film := func(source tui.Source, width, height int, show func(*cell.Canvas, time.Time)) {
+		lab := seen.Snapshots[0].Lab
+		session := &tui.Session{Project: lab, Lab: lab, Views: seen.Views, Replay: true, Source: source}
+		each := func(canvas *cell.Canvas, _ *theme.Theme, at time.Time) error {
+			show(canvas, at)
+			return nil
+		}
+		options := tui.Options{Session: session, Still: true}
+		require.NoError(t, tui.Film(t.Context(), options, width, height, len(seen.Snapshots), each))
+	}
+	screens := func(source tui.Source, width, height int) map[time.Time]string {
+		all := map[time.Time]string{}
+		film(source, width, height, func(canvas *cell.Canvas, at time.Time) {
+			all[at] = canvas.Encode(&cell.Palette{Plain: true})
+		})
+		return all
+	}
+
+	small := screens(plain, 80, 24)
+	selected := screens(selection{plain, tries}, 80, 24)
+	wide := screens(selection{plain, tries}, viewWidth*max(len(seen.Views), 2), 40)
+
+	memory, taken := topology.NewMemory(), 0
+	film(plain, 120, 40, func(canvas *cell.Canvas, at time.Time) {
+		for ; taken < len(seen.Snapshots) && !seen.Snapshots[taken].Time.After(at); taken++ {
+			memory.Update(seen.Snapshots[taken])
+		}
+		one, found := tryAt(tries, at)
+		if !found {
+			return
+		}
+
+		f := frame{Snapshot: seen.Snapshots[taken-1], seen: seen.Snapshots[:taken], views: seen.Views,
+			strains: memory.Strains(), small: small[at], selected: selected[at], wide: wide[at]}
+		f.next = seen.Snapshots[min(taken, len(seen.Snapshots)-1)]
+		f.last = taken == len(seen.Snapshots) || !seen.Snapshots[taken].Time.Before(one.Ended)
+		f.read(canvas)
+		see(one, f)
+	})
+}
+
+func tryAt(tries []try, at time.Time) (try, bool) {
+	i := slices.IndexFunc(tries, func(t try) bool { return at.After(t.Begun) && at.Before(t.Ended) })
+	if i < 0 {
+		return try{}, false
+	}
+	return tries[i], true
+}
+
+// selection is a replay in which the user selects what is broken, or else the client.
+type selection struct {
+	record.Replay
+	tries []try
+}
+
+func (s selection) SelectedAt(at time.Time) string {
+	t, _ := tryAt(s.tries, at)
+	for _, n := range s.Recorded[0].Nodes {
+		if among(n.Name, t.Broken) {
+			return cmp.Or(t.Selected, n.Name)
+		}
+	}
+	return "client"
+}

@@ -1,0 +1,107 @@
+package grader
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/labs/answer"
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
+	"github.com/ddsctl/ddsctl/scenarios/lesson"
+)
+
+// checkPrinter prints the checks of a result.
+type checkPrinter func(con *console.Console, ex format.Exercise, r exercise.Result)
+
+// listChecks prints every check.
+func listChecks(con *console.Console, ex format.Exercise, r exercise.Result) {
+	for i, c := range r.Checks {
+		tellCheck(con, ex, i, c)
+	}
+}
+
+// summarizeChecks prints what has not passed, and counts the rest, because a page of a lesson has about nine lines.
+// It names a choice by its text: the lesson has not shown its key.
+func summarizeChecks(con *console.Console, ex format.Exercise, r exercise.Result) {
+	var held []int
+	skipped := 0
+	for i, c := range r.Checks {
+		chosen := func(key string) bool { return c.Text == check.AnswerPrefix+key }
+		if at := slices.IndexFunc(ex.Choices(), chosen); at >= 0 {
+			c.Text = check.AnswerPrefix + ex.Predict.Choices[at].Text
+		}
+		switch {
+		case c.Verdict == expect.Holds && ex.Predict == nil:
+			held = append(held, i)
+		case c.Why == check.Skipped:
+			skipped++
+		default:
+			tellCheck(con, ex, i, c)
+		}
+	}
+	switch len(held) {
+	case 0:
+	case 1:
+		tellCheck(con, ex, held[0], r.Checks[held[0]])
+	case len(r.Checks):
+		con.Tell("   %s  all conditions hold", con.Mark(expect.Holds))
+	default:
+		con.Tell("   %s  %d other conditions hold", con.Mark(expect.Holds), len(held))
+	}
+	if skipped > 0 {
+		con.Tell("   %s  %d more %s", console.Untried, skipped, check.Skipped)
+	}
+}
+
+// accuracyOf returns the words for a predicted number that has earned its points.
+func accuracyOf(ex format.Exercise, c exercise.Check) string {
+	_, typed, _ := strings.Cut(c.Text, ": ")
+	guess, isNumber := lesson.Predicted(ex, typed)
+	measured, isMeasured := lesson.Predicted(ex, c.Measured)
+	control, _ := answer.ControlOf(ex) // the linter reports one that cannot be read
+	if isNumber && isMeasured && answer.Accurate(*ex.Predict.Number, control, measured).Contains(guess) {
+		return "right"
+	}
+	return "close, which counts"
+}
+
+// exitCode matches the start of a failed command's result. Like the pattern of a check, it means nothing to a learner.
+var exitCode = regexp.MustCompile(`^exit code \d+: (error: )?`)
+
+// tellFound prints what a command has found. Several lines get rows of their own, so that a table keeps its columns.
+func tellFound(con *console.Console, found string) {
+	if !strings.Contains(found, "\n") {
+		con.Tell("        found: %s", console.OrNothing(found))
+		return
+	}
+
+	con.Tell("        found:")
+	for line := range strings.SplitSeq(found, "\n") {
+		con.Tell("          %s", line)
+	}
+}
+
+// tellCheck prints the check with index i.
+func tellCheck(con *console.Console, ex format.Exercise, i int, c exercise.Check) {
+	sign := con.Mark(c.Verdict)
+	if c.Why == check.Skipped {
+		sign = console.Untried
+	}
+	con.Tell("   %s  %s", sign, c.Text)
+	switch checks := ex.Checks(); {
+	case ex.Predict == nil && (c.Verdict == expect.Holds || c.Expected == ""), c.Expected == "" && c.Measured == "":
+	case ex.Predict != nil:
+		con.Tell("        the lab measured %s, so your answer is %s", c.Measured, accuracyOf(ex, c))
+	case i < len(checks) && checks[i].Command != nil && checks[i].Command.Number == nil:
+		tellFound(con, exitCode.ReplaceAllString(c.Measured, ""))
+	default:
+		con.Tell("        expected %s, measured %s", console.OrNothing(c.Expected), console.OrNothing(c.Measured))
+	}
+	if c.Why != "" {
+		con.Tell("        %s", c.Why)
+	}
+}

@@ -1,0 +1,95 @@
+package grader
+
+import (
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
+)
+
+// withFindings returns a result for the learner to read: each failed command has an excerpt of its output as its
+// measurement. The stored result has only the first line, which need not be the one with the cause. If the learner
+// can repeat a command in the running lab of that name, the result says how.
+func withFindings(lab string, ex format.Exercise, r exercise.Result, evidence exercise.Evidence) exercise.Result {
+	checks := ex.Checks()
+	if evidence.Exercise != ex.ID || len(evidence.Checks) != len(checks) {
+		return r
+	}
+
+	r.Checks = slices.Clone(r.Checks)
+	for i, c := range r.Checks[:min(len(r.Checks), len(checks))] {
+		command, output := checks[i].Command, evidence.Checks[i].Output
+		if c.Verdict != expect.Fails || command == nil || command.Number != nil || output == "" {
+			continue
+		}
+
+		finding, prints := check.SplitReport(output)
+		r.Checks[i].Measured = excerptOf(finding, command.Match) + lastPrints(prints)
+		if check.IsScript(command) && c.Why == "" {
+			r.Checks[i].Why = fmt.Sprintf("run it again: ddsctl lab exec %s %s %s",
+				lab, command.Node, strings.Join(command.Run, " "))
+		}
+	}
+	return r
+}
+
+// lastPrints returns the lines that follow a finding if the learner's program has printed something.
+func lastPrints(prints string) string {
+	if prints == "" {
+		return ""
+	}
+
+	lines := strings.Split(prints, "\n")
+	if len(lines) > maxFoundLines {
+		lines = slices.Replace(lines, 0, len(lines)-maxFoundLines, "...")
+	}
+	return "\n" + check.PrintsHeading + "\n  " + strings.Join(lines, "\n  ")
+}
+
+// maxFoundLines limits an excerpt. Of a longer output, it has the beginning and the last line.
+const maxFoundLines = 5
+
+// excerptOf returns the part of an output that shows why a check with a pattern has failed. match may be "".
+func excerptOf(output, match string) string {
+	var lines []string
+	for line := range strings.Lines(namedFields(output, match)) {
+		if line = check.FirstLine(namedFields(line, match)); line != "" {
+			lines = append(lines, strings.TrimPrefix(line, "error: "))
+		}
+	}
+
+	if len(lines) > maxFoundLines {
+		const head = maxFoundLines - 2
+		last := len(lines) - 1
+		lines = slices.Replace(lines, head, last, fmt.Sprintf("[%d more lines]", last-head))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// jsonField matches a key with a value that is neither an object nor a list.
+var jsonField = regexp.MustCompile(`"(\w+)":\s*("(?:[^"\\]|\\.)*"|[\w.+-]+)`)
+
+// namedFields reduces JSON to the fields that a pattern names. It returns other texts as they are, and also JSON
+// without such a field.
+func namedFields(text, match string) string {
+	if !json.Valid([]byte(text)) {
+		return text
+	}
+
+	var fields []string
+	for _, field := range jsonField.FindAllStringSubmatch(text, -1) {
+		if strings.Contains(match, `"`+field[1]+`"`) {
+			fields = append(fields, field[1]+": "+strings.Trim(field[2], `"`))
+		}
+	}
+	if len(fields) == 0 {
+		return text
+	}
+	return strings.Join(fields, ", ")
+}

@@ -1,0 +1,41 @@
+package lessonrun
+
+import (
+	"context"
+
+	"github.com/ddsctl/ddsctl/internal/learn/labenv"
+	"github.com/ddsctl/ddsctl/internal/learn/note"
+	"github.com/ddsctl/ddsctl/runtime/lifecycle"
+)
+
+// HasNoLab reports whether the lab of the lesson is known not to exist.
+func (d *labDriver) HasNoLab(ctx context.Context) bool {
+	l, _, err := d.running(ctx)
+	return err == nil && l.Name == ""
+}
+
+// HasStartedLab reports whether this sitting has started the lab.
+func (d *labDriver) HasStartedLab() bool { return d.started != nil }
+
+// OwnsLab reports whether this sitting or an earlier one has started the lab that is running.
+func (d *labDriver) OwnsLab(ctx context.Context) bool {
+	if d.started != nil {
+		return true
+	}
+	started := string(note.Read(d.Lab.Slug, "started"))
+	return started != "" && started == d.instance(ctx)
+}
+
+// RemoveLab removes the lab of the lesson.
+func (d *labDriver) RemoveLab(ctx context.Context) error {
+	labenv.Follow(ctx, d.ws, "")
+	if d.started != nil {
+		return d.started.Cleanup(ctx)
+	}
+
+	result, err := d.ws.Down(ctx, d.Lab.Project.Name, lifecycle.DownOptions{})
+	if err == nil {
+		d.ws.SayDown(result)
+	}
+	return err
+}

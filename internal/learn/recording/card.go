@@ -1,0 +1,42 @@
+package recording
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/scenarios/judge/period"
+	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
+	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/record"
+)
+
+// DrawCard returns a picture of a step's result card, which is only as high as it needs to be.
+func (r Recording) DrawCard(
+	ctx context.Context, step moment.Played, views []format.View, width, maxRows int,
+) (*cell.Canvas, error) {
+	switch {
+	case step.Card.HasBars():
+		return step.Card.Canvas(width, maxRows), nil
+	case step.Card == nil || step.Found == nil:
+		return nil, fmt.Errorf("the step %q has no result", step.Name)
+	}
+
+	// Only the dashboard can draw a view. Its replay shows the card between these rows.
+	const headerAndTabs, captionAndKeys = 2, 2
+	step.From = time.Time{}
+	seen := period.Until(r.Snapshots, step.Found.At)
+	source := Replay{Replay: record.Replay{Recorded: seen}, Steps: []moment.Played{step}}
+	options := tui.Options{Session: &tui.Session{Views: views, Replay: true, Source: source}}
+	screen, _, err := tui.Still(ctx, options, width, headerAndTabs+maxRows+captionAndKeys, len(seen))
+	if err != nil {
+		return nil, err
+	}
+
+	page := screen.Rows(headerAndTabs, headerAndTabs+maxRows)
+	text := strings.TrimRight(page.Encode(&cell.Palette{Plain: true}), "\n ")
+	return page.Rows(0, 1+strings.Count(text, "\n")), nil
+}

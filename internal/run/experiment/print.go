@@ -1,0 +1,95 @@
+package experiment
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/record"
+)
+
+// Formats are the values of --output.
+var Formats = []string{"table", "json", "yaml", "markdown", "junit"}
+
+// FormatNames lists the Formats in a sentence.
+const FormatNames = "table, json, yaml, markdown or junit"
+
+func (r report) print(con *console.Console, format string) error {
+	defer r.keepExcerpts(con)
+
+	switch format {
+	case "table":
+		for _, e := range r.Experiments {
+			e.tell(con)
+		}
+		if len(r.Refused) > 0 {
+			con.Tell("\n%s", r.Refused)
+		}
+		return nil
+	case "markdown":
+		_, err := fmt.Fprint(con.Stdout, r.markdown())
+		return err
+	case "junit":
+		return record.JUnit(con.Stdout, r.asRuns())
+	}
+	return output.Print(con.Stdout, output.Format(format), r, output.Rows{})
+}
+
+// claim returns the sentence that a design's verdict is about.
+func (d design) claim() string { return `"` + d.Label + `" should ` + d.Should }
+
+// tell prints the table, and below it whether each design has done what it should.
+func (r result) tell(con *console.Console) {
+	paragraph := func(first, indent, text string) {
+		if text != "" {
+			lines := console.Wrap(output.Plain(text), con.Width(con.Stdout)-len(indent))
+			con.Tell("%s%s", first, strings.Join(lines, "\n"+indent))
+		}
+	}
+
+	paragraph("\n", "", r.heading)
+	paragraph("", "", r.About)
+	if len(r.drawn) > 0 {
+		con.Tell("\n%s", con.Table(r.drawn))
+	}
+	if r.Change != nil && len(r.Designs) > 0 {
+		con.Tell("\n%s", r.Change.table(con.Width(con.Stdout)))
+	}
+	paragraph("", "", r.Condition)
+	paragraph("", "", r.unmeasuredPrice)
+
+	con.Tell("")
+	paragraph("", "", r.Problem)
+	for _, d := range r.judged() {
+		paragraph(con.Mark(d.Verdict)+"  ", "   ", d.claim())
+		paragraph("   ", "   ", d.Why)
+	}
+	paragraph("", "", r.Worth)
+	if r.Change != nil {
+		r.Change.tellNotes(con, paragraph)
+	}
+}
+
+// asRuns returns a run for each experiment, with an expectation for each design except the control.
+func (r report) asRuns() (runs []record.Record) {
+	share := time.Duration(r.Seconds * float64(time.Second) / float64(len(r.Experiments)))
+	for _, e := range r.Experiments {
+		run := record.Record{Scenario: e.Name, Lab: r.Lab, Start: r.Start, End: r.Start.Add(share)}
+		run.Refused = e.refused
+		if len(e.Designs) == 0 {
+			run.Error = e.Problem
+		}
+
+		for _, d := range e.Designs[min(1, len(e.Designs)):] {
+			run.Expectations = append(run.Expectations, expect.Result{
+				Text: d.claim(), Verdict: d.Verdict, Expected: "it to " + d.Should, Measured: d.measured,
+				Why: strings.TrimSpace(strings.Join([]string{d.Outcome, d.Why, e.Problem, e.Change.plain()}, "\n")),
+			})
+		}
+		runs = append(runs, run)
+	}
+	return runs
+}

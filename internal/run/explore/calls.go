@@ -1,0 +1,235 @@
+package explore
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/console/exit"
+	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/quote"
+	"github.com/ddsctl/ddsctl/lib/userfile"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/explore"
+	"github.com/ddsctl/ddsctl/scenarios/explore/calls"
+	"github.com/ddsctl/ddsctl/scenarios/live"
+	"github.com/ddsctl/ddsctl/scenarios/record"
+)
+
+// sweepInterval is the time between Snapshots during a sweep. Each run of an action waits for a few.
+const sweepInterval = 100 * time.Millisecond
+
+// checkCalls refuses the flags whose promise a sweep of calls cannot keep.
+func (o *Options) checkCalls() error {
+	switch {
+	case !o.Calls && o.Target != "":
+		return exit.Usagef("--target needs --calls; for other faults, start traffic with `ddsctl traffic start`")
+	case !o.Calls:
+		return nil
+	case o.Simulated:
+		return exit.Usagef("--calls needs real containers, because a simulation has no calls: leave out --simulated")
+	case o.DryRun:
+		return exit.Usagef("--calls has no --dry-run, because it learns the calls by sending requests")
+	case o.Target != "":
+		if err := o.bindTarget(); err != nil {
+			return exit.Usagef("--target: %v", err)
+		}
+	}
+	return nil
+}
+
+// recreation replaces a lab with a new one.
+type recreation func(ctx context.Context) (*live.Lab, error)
+
+// sweepCalls breaks one call at a time, and prints and saves the result. recreate may be nil.
+func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.Lab, recreate recreation) error {
+	if err := o.checkPage(lab.Definition); err != nil {
+		return err
+	}
+	warnOfUnion(con, o.Only, calls.AllKindNames())
+	others, err := o.startTarget(ctx, lab)
+	if err != nil {
+		return err
+	}
+	con.Say("%s: its traffic is paused, so that each action runs alone", lab.Project)
+	var progress *output.Progress // only between other output
+	closeProgress := func() {
+		if progress != nil {
+			progress.Close()
+			progress = nil
+		}
+	}
+	var planned calls.Result
+	options := calls.Options{
+		Actions: calls.ActionsOf(o.traffic), Invariants: o.Invariants, Recovery: o.Recovery, Budget: o.Budget,
+		Hold: max(o.Hold, time.Millisecond), Others: others, Spares: calls.Sparing(o.Skip),
+		Earlier: o.earlierSweep,
+		Restarting: func(services []string) {
+			const text = "restarting %s, to reset connections and in-memory caches (--skip 'kill-*' leaves that out)"
+			con.Say(text, strings.Join(services, ", "))
+		},
+		Planned: func(sofar calls.Result, tries []calls.Try) {
+			planned = sofar
+			tellPlan(con, sofar, tries, o.Budget, recreate != nil)
+			if o.Compare != "" && len(tries) > 0 {
+				con.Say("the faults of %s come first, and are all tried even if that exceeds the --budget", o.Compare)
+			}
+		},
+		Select: func(all []calls.Try) ([]calls.Try, error) {
+			tries, err := calls.Selecting(o.Only, o.Skip)(all)
+			if err != nil {
+				return nil, exit.AsUsage(err)
+			}
+			return tries, nil
+		},
+		Progress: func(outcome calls.Outcome, index, total int) {
+			if progress == nil {
+				progress = con.Progress()
+			}
+			showTry(progress, planned.Label(outcome.Try), outcome, index, total)
+		},
+	}
+	if recreate != nil {
+		options.Recreate = func(ctx context.Context) (calls.Lab, error) {
+			closeProgress()
+			con.Say("recreating %s, because a fault has left it broken", lab.Project)
+			again, err := recreate(ctx)
+			if err != nil {
+				return nil, err
+			}
+			lab = again
+			lab.SetInterval(sweepInterval)
+			_, err = o.startTarget(ctx, lab)
+			return lab, err
+		}
+	}
+	lab.SetInterval(sweepInterval)
+	result, err := calls.Run(ctx, lab, options)
+	closeProgress()
+	result.Project = o.sandbox.Original(result.Project)
+	result.Refused = o.refused()
+	if o.stays {
+		err = errors.Join(err, o.stopTarget(ctx, lab))
+	}
+	if len(result.Outcomes)+len(result.Untried) == 0 && err != nil {
+		return result.Refused.Explain(err)
+	}
+	err = errors.Join(err, reportSweep(con, o, lab.Definition, result, recreate != nil), ctx.Err())
+	if err != nil || o.Compare == "" {
+		return err
+	}
+	return compareSweeps(con, result.Since(*o.earlierSweep), o.Compare)
+}
+
+// compareSweeps prints how a sweep differs from the earlier one in a file, and fails unless it is known to be no worse.
+func compareSweeps(con *console.Console, c calls.Comparison, file string) error {
+	headings := []string{
+		calls.Worse:        "Worse than in %s",
+		calls.Unjudged:     "Can no longer be judged, so the comparison with %s fails",
+		calls.AtNewCall:    "Findings on calls that are new since %s",
+		calls.NewlyCovered: "Newly covered: not a regression, because %s did not test this",
+		calls.NewWrite:     "Changed since %s: check whether this is intended",
+		calls.Uncompared:   "Not compared with %s",
+	}
+	for kind, heading := range headings {
+		var lines []string
+		for _, change := range c.Changes {
+			if change.Kind == calls.ChangeKind(kind) {
+				lines = append(lines, change.Subject+": "+change.Detail)
+			}
+		}
+		if len(lines) > 0 {
+			con.Say("\n%s:\n  - %s", fmt.Sprintf(heading, file), strings.Join(lines, "\n  - "))
+		}
+	}
+
+	if c.Passes() {
+		con.Say("\nNo regression since %s in %s.", file, console.Count(c.Compared, "fault"))
+	} else {
+		con.Say("\nif that is intended, replace the file with the output of -o json")
+	}
+	return exit.UnmetUnless(c.Passes())
+}
+
+func readSweep(file string) (*calls.Result, error) {
+	raw, err := userfile.Read(file, userfile.Data)
+	if err != nil {
+		return nil, fmt.Errorf("earlier result: %w", err)
+	}
+
+	var r calls.Result
+	if err := json.Unmarshal(raw, &r); err != nil || r.Actions == nil {
+		return nil, hint.Wrap(fmt.Errorf("%s is not a result of ddsctl explore --calls", file),
+			"`ddsctl explore LAB --calls -o json > %s` writes one", quote.Path(file))
+	}
+	return &r, nil
+}
+
+func showTry(p *output.Progress, label string, o calls.Outcome, index, total int) {
+	switch o.Verdict {
+	case expect.Holds:
+		p.Update(label, label, output.Done, "the user gets "+o.User.Words())
+	case expect.Fails:
+		p.Update(label, label, output.Failed, o.Breaks())
+	case expect.Unknown:
+		p.Update(label, label, output.Skipped, o.Why)
+	default:
+		p.Update(label, label, output.Working, fmt.Sprintf("%d of %d", index+1, total))
+	}
+}
+
+// reportSweep prints and saves a result. recreates is whether the sweep was allowed to recreate the lab.
+func reportSweep(con *console.Console, o Options, definition *labs.Lab, r calls.Result, recreates bool) error {
+	var err error
+	switch {
+	case o.JUnit && o.earlierSweep != nil:
+		err = record.JUnit(con.Stdout, []record.Record{ComparedTryCases(r, r.Since(*o.earlierSweep))})
+	case o.JUnit:
+		err = record.JUnit(con.Stdout, []record.Record{TryCases(r)})
+	case con.Format != output.Table:
+		err = con.Print(r, nil, nil)
+	default:
+		err = tellSweep(con, r)
+	}
+	if o.JUnit || con.Format != output.Table {
+		con.Say("\n%s", summaryText(r))
+	}
+	tellRefused(con, o, r.Refused)
+	tellAdvice(con, r, recreates)
+	if o.stays && len(r.Broken) > 0 {
+		con.Say("\n%s keeps what the faults have done, so this does not hold: %s", r.Project, calls.Quoted(r.Broken))
+	}
+	err = errors.Join(err, o.writePage(con, func(w io.Writer) error { return calls.WritePage(w, r) }))
+	repeatable := slices.DeleteFunc(slices.Clone(r.Findings), func(f calls.Finding) bool { return !f.HasScenario() })
+	if o.Save != "" && len(repeatable) < len(r.Findings) {
+		con.Say("\nno scenario can compare writes or see a cached failure: use --compare, or add an invariant")
+	}
+	switch {
+	case len(repeatable) == 0:
+		return err
+	case o.Save == "":
+		con.Say("\nwith --save FOLDER, each broken call becomes a scenario that repeats it")
+		return err
+	}
+	needs := o.testSetup(definition, r.Lab, r.Project)
+	var tests []explore.Test
+	for _, f := range repeatable {
+		for _, atCall := range f.PerCall() {
+			text := atCall.Scenario(needs.Lab, needs.Variant, needs.Workloads)
+			name := atCall.Name()
+			if slices.ContainsFunc(tests, func(t explore.Test) bool { return t.Name == name }) {
+				name = explore.ScenarioName(f.Action.Name + " " + name)
+			}
+			tests = append(tests, explore.Test{Name: name, Text: text, Fails: true})
+		}
+	}
+	return errors.Join(err, o.saveTests(con, definition, needs, tests))
+}

@@ -1,0 +1,160 @@
+package answer
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
+)
+
+// Control is what the author of a question knows about its number, in the question's unit.
+type Control struct {
+	Right float64
+	// Wrong are the numbers that typical mistakes lead to.
+	Wrong []float64
+	// Min and Max are the limits beyond which the question's own facts rule an answer out, or nil.
+	Min, Max *float64
+}
+
+// The signs that turn a wrong number into a limit: all numbers below it are wrong, or all numbers above it.
+const below, above = "<", ">"
+
+// cutSign divides a wrong number into its sign, which may be "", and the rest.
+func cutSign(text string) (sign, number string) {
+	if strings.HasPrefix(text, below) || strings.HasPrefix(text, above) {
+		return text[:1], strings.TrimSpace(text[1:])
+	}
+	return "", text
+}
+
+// NewControl reads the numbers of a question as a learner would type them.
+func NewControl(ex format.Exercise, right string, wrong []string) (Control, error) {
+	var numbers []string
+	for _, text := range append([]string{right}, wrong...) {
+		sign, rest := cutSign(text)
+		number, err := Read(ex, rest)
+		if err != nil {
+			return Control{}, err
+		}
+		numbers = append(numbers, sign+number)
+	}
+	return parseControl(numbers)
+}
+
+// ControlOf returns the control of a question about a number, or nil if it has none.
+func ControlOf(ex format.Exercise) (*Control, error) {
+	text, err := ex.Predict.Control.Open(ex.ID)
+	numbers := strings.Fields(text)
+	if len(numbers) == 0 {
+		return nil, err
+	}
+	c, err := parseControl(numbers)
+	if err != nil {
+		return nil, err
+	}
+	return &c, nil
+}
+
+func parseControl(words []string) (c Control, _ error) {
+	for i, word := range words {
+		sign, number := cutSign(word)
+		v, err := strconv.ParseFloat(number, 64)
+		switch {
+		case err != nil, math.IsNaN(v), math.IsInf(v, 0), i == 0 && sign != "":
+			return Control{}, fmt.Errorf("%q is not a plain number", word)
+		case i == 0:
+			c.Right = v
+		case sign == below:
+			c.Min = &v
+		case sign == above:
+			c.Max = &v
+		default:
+			c.Wrong = append(c.Wrong, v)
+		}
+	}
+
+	if !c.allows(c.Right) {
+		return Control{}, fmt.Errorf("the wrong numbers rule out the right one, %s", decimal(c.Right))
+	}
+	return c, nil
+}
+
+// allows reports whether a number is within the limits.
+func (c Control) allows(v float64) bool { return format.Range{Min: c.Min, Max: c.Max}.Contains(v) }
+
+// String returns the control as the key of that name has it.
+func (c Control) String() string {
+	text := decimal(c.Right)
+	for _, wrong := range c.Wrong {
+		text += " " + decimal(wrong)
+	}
+	if c.Min != nil {
+		text += " " + below + decimal(*c.Min)
+	}
+	if c.Max != nil {
+		text += " " + above + decimal(*c.Max)
+	}
+	return text
+}
+
+// Span is a range of numbers, with its bounds.
+type Span struct{ Low, High float64 }
+
+// Contains reports whether a number is in the span.
+func (s Span) Contains(v float64) bool { return s.Low <= v && v <= s.High }
+
+// Around returns the numbers that a tolerance allows for a value.
+func Around(t format.Tolerance, v float64) Span {
+	allowed := Allowed(t, v)
+	return Span{v - allowed, v + allowed}
+}
+
+// Allowed returns how far a right answer may be from a value.
+func Allowed(t format.Tolerance, v float64) float64 { return max(t.Absolute, t.Relative*math.Abs(v)) }
+
+// Confirms reports whether a lab has measured what it measures for its author. A measurement that would be a wrong
+// answer confirms nothing. Neither does one that the screen rounds to a typical mistake, or one that is so far beyond
+// a limit that such a mistake would be right.
+func (c Control) Confirms(t format.Tolerance, measured float64) bool {
+	accepted := c.Accepted(t, measured)
+	isNear := Around(t, c.Right).Contains(measured) || Around(t, measured).Contains(c.Right)
+	looksWrong := slices.ContainsFunc(c.Wrong, func(wrong float64) bool {
+		return wrong == numfmt.Rounded(measured) || (accepted.Contains(wrong) && !c.allows(wrong))
+	})
+	return isNear && accepted.Contains(measured) && !looksWrong
+}
+
+// Accepted returns the right answers after a measurement that the control Confirms. They are those near the author's
+// number, and those near the measurement unless they are nearer to a typical mistake. They end at the limits, or at
+// the measurement if that is beyond one.
+func (c Control) Accepted(t format.Tolerance, measured float64) Span {
+	known, seen := Around(t, c.Right), Around(t, measured)
+	for _, wrong := range c.Wrong {
+		if halfway := (wrong + c.Right) / 2; wrong < c.Right {
+			seen.Low = max(seen.Low, halfway)
+		} else {
+			seen.High = min(seen.High, halfway)
+		}
+	}
+
+	accepted := Span{min(known.Low, seen.Low), max(known.High, seen.High)}
+	if c.Min != nil {
+		accepted.Low = max(accepted.Low, min(*c.Min, measured))
+	}
+	if c.Max != nil {
+		accepted.High = min(accepted.High, max(*c.Max, measured))
+	}
+	return accepted
+}
+
+// Right returns the numbers that answer a question after a measurement. control may be nil.
+func Right(n format.Number, control *Control, measured float64) Span {
+	if control == nil {
+		return Around(n.Tolerance, measured)
+	}
+	return control.Accepted(n.Tolerance, measured)
+}

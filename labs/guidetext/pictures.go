@@ -1,0 +1,26 @@
+package guidetext
+
+import (
+	"regexp"
+	"strings"
+)
+
+var (
+	comment = regexp.MustCompile(`(?m)^<!--.*-->\n\n`)
+	picture = regexp.MustCompile(`!\[([^\]]*)\]\([^)]*\)\n*`)
+	link    = regexp.MustCompile(`\[([^\]]*)\]\([^)]*\)`)
+)
+
+// WithPicturesInWords returns a guide for a terminal. In its Pattern section, each picture becomes a paragraph with
+// its description, and each link becomes its text.
+func WithPicturesInWords(guide string) string {
+	var text strings.Builder
+	for _, s := range Sections(guide) {
+		if s.Kind == Pattern {
+			s.Text = picture.ReplaceAllString(comment.ReplaceAllString(s.Text, ""), "$1\n\n")
+			s.Text = link.ReplaceAllString(s.Text, "$1")
+		}
+		text.WriteString(s.Heading + s.Text)
+	}
+	return text.String()
+}

@@ -1,2 +1,0 @@
-// Package adjust makes the changes that ddsctl needs in a lab's Compose project after it is loaded.
-package adjust

@@ -1,0 +1,100 @@
+package experiment
+
+import (
+	"cmp"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
+)
+
+// PriceOf returns an experiment's price as an experiment of its own, so that one code measures, judges and prints both
+// figures. e must have a price.
+func PriceOf(e format.Experiment) format.Experiment {
+	p := e.Price
+	price := format.Experiment{
+		Steps: e.Steps, Settle: e.Settle, Window: cmp.Or(p.Window, e.Window),
+		Figure: p.Figure, Value: p.Value, Command: p.Command, Unit: p.Unit, Better: p.Better, Noise: p.Noise,
+		Regular: p.Regular,
+	}
+	if hasSecondPhase(e) {
+		price.Steps, price.Settle = p.Steps, p.Settle
+	}
+	return price
+}
+
+func hasSecondPhase(e format.Experiment) bool { return e.Price != nil && len(e.Price.Steps) > 0 }
+
+// subjectOf returns what an experiment's figure is about. That of a command is about the lab.
+func subjectOf(e format.Experiment) expect.Subject {
+	value, isValue := valueOf(e)
+	if !isValue {
+		return expect.Subject{}
+	}
+	return value.Subject()
+}
+
+// valueOf returns false for the figure of a command, without the costly search for a typing mistake.
+func valueOf(e format.Experiment) (expect.Value, bool) {
+	if e.Value == "" {
+		return expect.Value{}, false
+	}
+
+	value, err := expect.CompileValue(e.Value)
+	return value, err == nil
+}
+
+// isOfRequests reports whether the figure describes the requests of the traffic client.
+func isOfRequests(e format.Experiment) bool { return subjectOf(e).Aspect != expect.AboutLab }
+
+var units = map[expect.Dimension]string{
+	expect.Duration: "s", expect.Ratio: "%", expect.Rate: "/s",
+	expect.Bytes: "B", expect.ByteRate: "B/s", expect.Cores: "cores",
+}
+
+// unitOf returns the base unit of an experiment's figure. It is "" for a count.
+func unitOf(e format.Experiment) string {
+	if value, isValue := valueOf(e); isValue && units[value.Dimension()] != "" {
+		return units[value.Dimension()]
+	}
+	return e.Unit
+}
+
+// Text returns a value of an experiment's figure with its unit.
+func Text(e format.Experiment, value float64) string { return numfmt.WithUnit(value, unitOf(e)) }
+
+// atLeast stands before a figure that was still growing.
+const atLeast = "at least "
+
+// Text returns the value of a result for an experiment's figure, as a row shows it.
+func (r Result) Text(e format.Experiment) string {
+	if r.AtLeast {
+		return atLeast + Text(e, r.Value)
+	}
+	return Text(e, r.Value)
+}
+
+// Figures describes a trial's figures beside the control's.
+func Figures(e format.Experiment, control, t Trial) string {
+	describe := func(e format.Experiment, title string, control, own Result) string {
+		return title + ": " + own.Text(e) + " against the control's " + control.Text(e)
+	}
+
+	text := describe(e, Title(e), control.Result, t.Result)
+	if e.Price != nil && control.hasPrice() && t.hasPrice() {
+		text += "; " + describe(PriceOf(e), e.Price.Figure, *control.Price, *t.Price)
+	}
+	return text
+}
+
+// Title returns the name of the figure, with the time that it covers.
+func Title(e format.Experiment) string {
+	window := numfmt.Duration(Window(e))
+	switch {
+	case e.Command != nil:
+		return e.Figure
+	case subjectOf(e).Final:
+		return e.Figure + " after " + window
+	}
+	return e.Figure + " in " + window
+}

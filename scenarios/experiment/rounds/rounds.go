@@ -1,0 +1,79 @@
+// Package rounds compares a change with its control over several rounds of fault, healing and recovery.
+//
+// One outage is one sample, however many requests it hits. So package experiment compares single rounds, and this
+// package keeps the differences and the harms that exceed the spread between them. A worse round never improves the
+// Verdict, because it can only lose more of these comparisons.
+package rounds
+
+import (
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/scenarios/experiment"
+)
+
+// Plan is what both sides go through.
+type Plan struct {
+	// Experiment has the control and the change as its designs.
+	Experiment format.Experiment
+	// OwnFigure is true if the user has declared the experiment, so that its figure alone can be a gain. Otherwise, its
+	// figure is the failed requests, and the slowest responses and the recovery count as well.
+	OwnFigure bool
+	Workloads []workload.Spec
+}
+
+// Side is what the control or the change has done. Both sides have the same number of rounds.
+type Side struct {
+	Label   string
+	Healthy Round // without the fault
+	Rounds  []Round
+}
+
+// Round is one trial, and the recovery from it.
+type Round struct {
+	Trial experiment.Trial
+	// Slowest is the number of seconds within which nine in ten requests have got any response, or have timed out.
+	Slowest  float64
+	Recovery Recovery
+	// Untaken is the number of writes that were confirmed, although nothing behind the service has taken them.
+	Untaken int
+
+	during, afterwards samples
+}
+
+// Recovery is how a side has come back after the fault was healed.
+type Recovery struct {
+	// Seconds is the time until it has worked as it does without the fault, or else how long it had for that.
+	Seconds float64
+	// Broken says what still did not work in the end. It is "" if the side has recovered.
+	Broken string
+}
+
+// requests returns how many requests were due in the round's window, and how many of them were not served.
+func (r Round) requests() (due, unserved float64) {
+	if r.Trial.Service == nil {
+		return 0, 0
+	}
+
+	for _, u := range r.Trial.Service.Users {
+		due += float64(u.Requests)
+		unserved += float64(u.Unserved)
+	}
+	return due, unserved
+}
+
+func (r Round) failedShare() float64 {
+	due, unserved := r.requests()
+	return unserved / max(due, 1)
+}
+
+// count returns the number of rounds with a property.
+func (s Side) count(has func(Round) bool) (n int) {
+	for _, r := range s.Rounds {
+		if has(r) {
+			n++
+		}
+	}
+	return n
+}
+
+func (r Round) isBroken() bool { return r.Recovery.Broken != "" }

@@ -1,0 +1,54 @@
+package rounds
+
+import (
+	"time"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/scenarios/experiment"
+)
+
+// figures are those of a round with 200 requests, in seconds. A recovery of never has not happened.
+type figures struct{ failed, slowest, recovery float64 }
+
+const never = 20
+
+var well = figures{0, 0.002, 0}
+
+func plan(workloads ...workload.Spec) Plan {
+	return Plan{Workloads: workloads, Experiment: format.Experiment{
+		Figure: "failed requests", Value: "failed", Steps: []format.Step{{Inject: []string{"pause", "db"}}},
+	}}
+}
+
+func roundOf(f figures) Round {
+	users := experiment.Users{Workload: "users", Paced: true, Requests: 200, Unserved: uint64(f.failed)}
+	users.P50, users.P75, users.P90, users.P99 = min(f.slowest, 0.002), f.slowest, f.slowest, f.slowest
+
+	r := Round{Slowest: f.slowest, Recovery: Recovery{Seconds: f.recovery}}
+	r.Trial = experiment.Trial{Ended: time.Unix(1, 0), Result: experiment.Result{
+		Value: f.failed, Requests: 200, Failed: uint64(f.failed),
+		Service: &experiment.Service{Users: []experiment.Users{users}},
+	}}
+	if f.recovery >= never {
+		r.Recovery.Broken = "100 % of the requests fail"
+	}
+	return r
+}
+
+// sideOf returns a side that is well without the fault. It repeats its figures until it has Min rounds.
+func sideOf(label string, rounds ...figures) Side {
+	s := Side{Label: label, Healthy: roundOf(well)}
+	for i := range max(Min, len(rounds)) {
+		s.Rounds = append(s.Rounds, roundOf(rounds[i%len(rounds)]))
+	}
+	return s
+}
+
+func wordsOf(v Verdict) string {
+	words, detail := v.Words()
+	if detail == "" {
+		return words
+	}
+	return words + ": " + detail
+}

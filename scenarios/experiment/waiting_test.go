@@ -1,0 +1,45 @@
+package experiment
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
+)
+
+func TestAWaitSaysWhatItIsForAndHowLongItCanTake(t *testing.T) {
+	until := []format.Step{{Until: "faults > 5", Within: seconds(30)}}
+	for _, c := range []struct {
+		needs  []format.Step
+		health telemetry.Health
+		want   string
+	}{
+		{nil, telemetry.HealthDown, "waiting up to 50s: node web is down"},
+		{until, telemetry.HealthReady, "waiting up to 20s: until faults > 5"},
+		{until, telemetry.HealthDown, "waiting up to 20s: node web is down"},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			e, lab := deadShard(), newShop()
+			e.Needs, lab.node.Health = c.needs, c.health
+			seen := observe.Watch(t.Context(), lab, observe.Options{})
+			defer seen.Close()
+
+			var shown string
+			at := time.Now().Add(10 * time.Second)
+			order := Order{Experiment: e, Trial: Trial{Design: "after"}}
+			trial, err := Run(t.Context(), lab, seen, order, func(so Trial) {
+				if !time.Now().After(at) {
+					shown = Table{Experiment: e}.With(so).Drawn("", at)[1].Remark
+				}
+			})
+			require.NoError(t, err)
+			require.Equal(t, c.want, shown)
+			require.Nil(t, trial.Wait)
+		})
+	}
+}
