@@ -148,19 +148,19 @@ func TestFromThePickerThroughAFaultToItsEnd(t *testing.T) {
 	require.NoError(t, <-ended)
 }
 
-// terminal stores everything that is written.
-type terminal struct {
+// screenBuffer stores everything that is written.
+type screenBuffer struct {
 	mu   sync.Mutex
 	text strings.Builder
 }
 
-func (t *terminal) Write(b []byte) (int, error) {
+func (t *screenBuffer) Write(b []byte) (int, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.text.Write(b)
 }
 
-func (t *terminal) String() string {
+func (t *screenBuffer) String() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.text.String()
@@ -178,7 +178,7 @@ func restored(t *testing.T, out string) {
 // failing panics in its own goroutine once its first Snapshot is visible on the terminal.
 type failing struct {
 	lab *synth.Lab
-	out *terminal
+	out *screenBuffer
 }
 
 func (f failing) Snapshots(context.Context) iter.Seq2[telemetry.Snapshot, error] {
@@ -190,14 +190,14 @@ func (f failing) Snapshots(context.Context) iter.Seq2[telemetry.Snapshot, error]
 }
 
 // await waits until a text was written.
-func (t *terminal) await(text string) {
+func (t *screenBuffer) await(text string) {
 	for deadline := time.Now().Add(waitTimeout); !strings.Contains(t.String(), text) && time.Now().Before(deadline); {
 		<-time.After(10 * time.Millisecond)
 	}
 }
 
 func TestTheTerminalIsRestoredAfterAPanic(t *testing.T) {
-	var out terminal
+	var out screenBuffer
 	in, _ := io.Pipe()
 	err := Run(context.Background(), Options{Session: &Session{Project: "x", Source: failing{synth.New(synth.ShardedRedis(), 1, start), &out}}},
 		Terminal{In: in, Out: &out, Width: 100, Height: 30, Environment: environment})
@@ -206,7 +206,7 @@ func TestTheTerminalIsRestoredAfterAPanic(t *testing.T) {
 }
 
 func TestTheTerminalIsRestoredWhenTheContextEnds(t *testing.T) {
-	var out terminal
+	var out screenBuffer
 	in, _ := io.Pipe()
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
@@ -222,7 +222,7 @@ func TestTheTerminalIsRestoredWhenTheContextEnds(t *testing.T) {
 }
 
 func TestARecorderGetsWhatTheTerminalGets(t *testing.T) {
-	var out, recorded terminal
+	var out, recorded screenBuffer
 	in, keys := io.Pipe()
 	ended := make(chan error, 1)
 	go func() {
@@ -242,7 +242,7 @@ func TestTheColoursAreThoseThatTheTerminalHas(t *testing.T) {
 		{"TERM=xterm-256color", indexed, trueColor},
 		{"TERM=xterm", basic, trueColor + "|" + indexed},
 	} {
-		var out terminal
+		var out screenBuffer
 		in, keys := io.Pipe()
 		go func() {
 			out.await("twemproxy")

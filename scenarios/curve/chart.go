@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/draw/chart"
-	number "github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/figure"
 )
@@ -111,7 +111,7 @@ func Table(f figure.Figure) (header []string, rows [][]string) {
 		for _, l := range f.Lines {
 			var texts []string
 			for _, y := range valuesAt(l, x) {
-				texts = append(texts, number.PreciseCount(y/size)+unit)
+				texts = append(texts, numfmt.PreciseCount(y/size)+unit)
 			}
 			if slices.Contains(l.Missing, x) {
 				texts = append(texts, "unknown")

@@ -312,21 +312,21 @@ func TestFindingsBecomeScenariosAndComparisons(t *testing.T) {
 	r := explored(t, newShop(), Selection{Only: []string{"kill"}}, Options{})
 	saved := 0
 	for _, o := range r.Outcomes {
-		name, text, ok := r.Scenario(o, "sharded-redis")
-		require.True(t, ok)
-		file := filepath.Join(t.TempDir(), name+".yaml")
-		require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
+		test, ok := r.Test(o, Setup{Lab: "sharded-redis"})
+		require.True(t, ok && !test.Fails)
+		file := filepath.Join(t.TempDir(), test.Name+".yaml")
+		require.NoError(t, os.WriteFile(file, []byte(test.Text), 0o600))
 		_, err := library.Open(file)
-		require.NoError(t, err, text)
+		require.NoError(t, err, test.Text)
 		saved++
 	}
 	require.Equal(t, 3, saved)
-	require.Empty(t, Compare(r, r))
+	require.Empty(t, r.Since(r).Changes)
 
 	better := r
 	better.Outcomes = slices.Clone(r.Outcomes)
 	better.Outcomes[0].Effects = []Effect{{Figures: Figures{Workload: "visitors"}, Level: None}}
-	changes := Compare(r, better)
+	changes := better.Since(r).Changes
 	require.Len(t, changes, 1)
 	require.Less(t, changes[0].Failed, -0.05)
 }

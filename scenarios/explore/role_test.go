@@ -121,19 +121,19 @@ func TestTheLeaderIsTriedWhicheverMemberLeads(t *testing.T) {
 		require.Len(t, findings, 2)
 		require.Contains(t, findings[0].Text+findings[1].Text, fmt.Sprintf("Without member-%d (leader), ", leader%3+1))
 	}
-	require.Empty(t, Compare(results[1], results[2]), "the leader was another one, but the weak points are the same")
-	require.Empty(t, Compare(results[1], results[3]))
+	require.Empty(t, results[2].Since(results[1]).Changes, "the leader was another one, but the weak points are the same")
+	require.Empty(t, results[3].Since(results[1]).Changes)
 
 	worse := results[2]
 	for i := range worse.Outcomes[0].Effects {
 		worse.Outcomes[0].Effects[i].Failed = 1
 	}
-	require.Len(t, Compare(results[1], worse), 1, "clients of followers fail as well")
+	require.Len(t, worse.Since(results[1]).Changes, 1, "clients of followers fail as well")
 
 	for _, o := range results[3].Outcomes {
-		_, text, ok := results[3].Scenario(o, "cluster")
-		require.True(t, ok)
-		require.NotContains(t, text, "< 3% during fault", "the next time, the node may be the leader")
+		test, ok := results[3].Test(o, Setup{Lab: "cluster"})
+		require.True(t, ok && !test.Fails)
+		require.NotContains(t, test.Text, "< 3% during fault", "the next time, the node may be the leader")
 	}
 }
 
@@ -141,7 +141,7 @@ func TestAShortOutageIsComparedWithLessPrecision(t *testing.T) {
 	result := func(failed, low, high float64) Result {
 		return Result{Outcomes: []Outcome{{Trial: Trial{Kind: "kill", Target: "db"}, Effects: []Effect{{Figures: Figures{Workload: "shop", Failed: failed}, Low: low, High: high, Level: Errors}}}}}
 	}
-	require.Empty(t, Compare(result(0.33, 0, 0.95), result(0.44, 0, 1)), "an election took a second longer")
-	require.Len(t, Compare(result(0.33, 0, 0.95), result(0.7, 0.2, 1)), 1, "it took half of the time")
-	require.Len(t, Compare(result(0.33, 0.32, 0.34), result(0.44, 0.43, 0.45)), 1, "it never ended")
+	require.Empty(t, result(0.44, 0, 1).Since(result(0.33, 0, 0.95)).Changes, "an election took a second longer")
+	require.Len(t, result(0.7, 0.2, 1).Since(result(0.33, 0, 0.95)).Changes, 1, "it took half of the time")
+	require.Len(t, result(0.44, 0.43, 0.45).Since(result(0.33, 0.32, 0.34)).Changes, 1, "it never ended")
 }

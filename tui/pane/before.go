@@ -8,7 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	summary "github.com/ddsctl/ddsctl/scenarios/judge/period"
+	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 	"github.com/ddsctl/ddsctl/tui/history"
 )
 
@@ -40,13 +40,13 @@ func before(d Data, w *history.Workload) []piece {
 	if len(windows) < minBeforeSamples {
 		return nil
 	}
-	all := summary.SummaryTraffic(windows)
+	all := period.SummaryTraffic(windows)
 	if all.Achieved <= 0 {
 		return nil
 	}
 
-	period := numfmt.Duration(max(time.Duration(len(windows))*d.Snapshot.Window, time.Second).Round(time.Second))
-	out := []piece{say(cell.Dim, period+" before fault "), say(cell.First, numfmt.Rate(all.Achieved)),
+	length := numfmt.Duration(max(time.Duration(len(windows))*d.Snapshot.Window, time.Second).Round(time.Second))
+	out := []piece{say(cell.Dim, length+" before fault "), say(cell.First, numfmt.Rate(all.Achieved)),
 		say(cell.Plain, "  "+numfmt.Percent(all.ErrorRate())), say(cell.Dim, " errors")}
 	if all.Latency.P99 > 0 {
 		out = append(out, say(cell.Dim, "  p99 "), say(cell.Third, numfmt.Seconds(all.Latency.P99)))

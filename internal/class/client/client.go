@@ -14,7 +14,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/board"
-	certificate "github.com/ddsctl/ddsctl/internal/class/secret"
+	"github.com/ddsctl/ddsctl/internal/class/secret"
 	"github.com/ddsctl/ddsctl/lib/network"
 )
 
@@ -65,7 +65,7 @@ func New(link Link, bearer string) (*Client, error) {
 		if u.Scheme != "https" {
 			return nil, errors.New("the link pins a certificate but does not use https")
 		}
-		transport.TLSClientConfig = certificate.PinnedTLS(u.Hostname(), link.Pin)
+		transport.TLSClientConfig = secret.PinnedTLS(u.Hostname(), link.Pin)
 	}
 	// The API has no redirects, and following one would send the token elsewhere.
 	return &Client{server: link.Server, bearer: bearer, http: &http.Client{Transport: transport,
@@ -160,8 +160,8 @@ func (c *Client) Join(ctx context.Context, token, name string) (joined class.Joi
 
 // JoinPersonally joins with the token of a personal link, and with a secret that the student has or a new one. It is safe
 // to send the same request again.
-func (c *Client) JoinPersonally(ctx context.Context, token, secret string) (joined class.Joined, err error) {
-	return joined, c.get(ctx, http.MethodPost, "/api/join", class.JoinRequest{Token: token, Secret: secret}, &joined)
+func (c *Client) JoinPersonally(ctx context.Context, token, key string) (joined class.Joined, err error) {
+	return joined, c.get(ctx, http.MethodPost, "/api/join", class.JoinRequest{Token: token, Secret: key}, &joined)
 }
 
 // Contact returns where the server is, and whether it has the submission with the key last.

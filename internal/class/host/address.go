@@ -13,7 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/class/secret"
 	"github.com/ddsctl/ddsctl/internal/class/server"
-	lan "github.com/ddsctl/ddsctl/lib/network"
+	"github.com/ddsctl/ddsctl/lib/network"
 )
 
 // listenAddress returns the address to listen on. Without TLS, tokens and grades leave this machine only on request.
@@ -93,7 +93,7 @@ func hosts(listening net.Addr) []string {
 	}
 
 	var list []string
-	for _, ip := range lan.LANAddresses() {
+	for _, ip := range network.LANAddresses() {
 		list = append(list, ip.String())
 	}
 	if name, err := os.Hostname(); err == nil {
@@ -105,9 +105,9 @@ func hosts(listening net.Addr) []string {
 
 	others, _ := net.InterfaceAddrs() // containers and virtual machines on this machine can use them
 	for _, a := range others {
-		network, ok := a.(*net.IPNet)
-		if ok && !network.IP.IsLinkLocalUnicast() && !slices.Contains(list, network.IP.String()) {
-			list = append(list, network.IP.String())
+		subnet, ok := a.(*net.IPNet)
+		if ok && !subnet.IP.IsLinkLocalUnicast() && !slices.Contains(list, subnet.IP.String()) {
+			list = append(list, subnet.IP.String())
 		}
 	}
 	return append(list, "localhost")

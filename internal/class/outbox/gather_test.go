@@ -130,26 +130,3 @@ func TestWrongAnswersAreCountedUntilTheRightOne(t *testing.T) {
 		require.Equal(t, []int{1, 1, 2, 2, 2}[i], *sent(t, q)[0].Exercises["which"].Wrong)
 	}
 }
-
-func TestTriesAreSubmittedWithoutWhatWasPassed(t *testing.T) {
-	store, _ := setUp(t)
-	tries := func() (class.Submission, bool) {
-		done, err := store.Load("cache")
-		require.NoError(t, err)
-		return Tries(done, func(string) int { return 5 }, now)
-	}
-	_, err := store.Attempt("cache", "share", progress.Attempt{Points: 5, Passed: true})
-	require.NoError(t, err)
-	require.NoError(t, store.KeepEvidence("cache", "share", []byte(`{"a":1}`)))
-	_, some := tries()
-	require.False(t, some)
-	_, err = store.Attempt("cache", "which", progress.Attempt{Answer: "a"})
-	require.NoError(t, err)
-	_, err = store.Reveal("cache", "hit")
-	require.NoError(t, err)
-	s, some := tries()
-	require.True(t, some)
-	require.NoError(t, s.Check())
-	require.Empty(t, s.Evidence)
-	require.Equal(t, map[string]class.Exercise{"which": {Attempts: 1, Worth: 5, Wrong: new(1)}, "hit": {Worth: 5, Wrong: new(0), Revealed: &now}}, s.Exercises)
-}

@@ -62,7 +62,7 @@ func newLaptop(t *testing.T, system StudentSystem, shell string, needs ...string
 	}))
 	t.Cleanup(server.Close)
 	address := func(f Download) string { return server.URL + "/" + f.Name }
-	l.Shell = StudentShell{System: system, URL: address, SelfSigned: true}
+	l.StudentShell = StudentShell{StudentSystem: system, URL: address, SelfSigned: true}
 	return l
 }
 

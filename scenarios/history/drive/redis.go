@@ -12,7 +12,7 @@ import (
 	"github.com/gomodule/redigo/redis"
 
 	"github.com/ddsctl/ddsctl/labs/workload"
-	socket "github.com/ddsctl/ddsctl/lib/network"
+	"github.com/ddsctl/ddsctl/lib/network"
 	"github.com/ddsctl/ddsctl/scenarios/history"
 )
 
@@ -31,9 +31,9 @@ func openRedis(target workload.Target, client int, timeout time.Duration) *redis
 		redis.DialUsername(target.User), redis.DialPassword(target.Password), redis.DialUseTLS(target.TLS),
 		redis.DialTLSConfig(&tls.Config{ServerName: target.Host, MinVersion: tls.VersionTLS12})}
 	var only net.Conn
-	options = append(options, redis.DialContextFunc(func(ctx context.Context, network, address string) (net.Conn, error) {
+	options = append(options, redis.DialContextFunc(func(ctx context.Context, protocol, address string) (net.Conn, error) {
 		var err error
-		only, err = (&net.Dialer{Timeout: timeout}).DialContext(ctx, network, address)
+		only, err = (&net.Dialer{Timeout: timeout}).DialContext(ctx, protocol, address)
 		return only, err
 	}))
 	return &redisStore{holder: fmt.Sprintf("client-%d", client), pool: &redis.Pool{MaxIdle: 1, MaxActive: 1, Wait: true,
@@ -42,7 +42,7 @@ func openRedis(target workload.Target, client int, timeout time.Duration) *redis
 		},
 		// A command over a connection that the server has closed would have an unknown result.
 		TestOnBorrow: func(redis.Conn, time.Time) error {
-			if ended, _ := socket.Peek(only); ended {
+			if ended, _ := network.Peek(only); ended {
 				return net.ErrClosed
 			}
 			return nil
@@ -76,7 +76,7 @@ func (s *redisStore) certain(err error) error {
 	switch {
 	case err == nil, errors.Is(err, redis.ErrNil):
 		return nil
-	case socket.Refused(err), socket.Unreachable(err):
+	case network.Refused(err), network.Unreachable(err):
 		return fmt.Errorf("%w: %w", history.ErrRefused, err)
 	}
 	return refused(err, "READONLY", "LOADING", "MOVED", "ASK", "CLUSTERDOWN", "WRONGTYPE", "OOM", "NOAUTH", "MISCONF")
