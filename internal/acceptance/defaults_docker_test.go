@@ -176,12 +176,14 @@ func (p *valuedProject) check(c defaultsCase, mode outputMode) {
 		p.start()
 	}
 	p.mails.Store(0)
+	began := time.Now()
 	wasInterrupted, ranItself := false, false
 	said, code := runWithDefaults(t, p.commandOf(c), mode, func() bool {
 		if c.effect != testsUntilInterrupted && c.effect != showsProject {
 			return false
 		}
-		wasInterrupted = p.gotARequest()
+		hasStarted := c.effect == showsProject && p.mails.Load() > 0 // a lecture may wait without traffic
+		wasInterrupted = hasStarted || p.gotARequest(began)
 		ranItself = ranItself || p.isRunning()
 		return wasInterrupted
 	})
@@ -255,9 +257,9 @@ func (p *valuedProject) commandOf(c defaultsCase) *exec.Cmd {
 // checkEffect makes sure that the command has done its work, and that only the project itself has sent mails.
 func (p *valuedProject) checkEffect(effect projectEffect, code int) {
 	t := p.t
-	mustRun := effect == startsProject || (effect == resumesProject && p.idle == projectStopped)
+	hasRefused := p.idle != projectStopped && code != 0
 	switch {
-	case mustRun:
+	case effect == startsProject, effect == resumesProject && !hasRefused:
 		assert.Zero(t, code, "exit code")
 		assert.ElementsMatch(t, p.stored, p.note(), "the project must have its volumes again")
 		assert.Eventually(t, func() bool { return p.mails.Load() > 0 }, time.Minute, 50*time.Millisecond,

@@ -226,11 +226,12 @@ func (p *valuedProject) isRunning() bool {
 	return slices.ContainsFunc(p.state().Containers, engine.Container.Running)
 }
 
-// gotARequest reports whether the database of the project, or of a copy, has logged a request.
-func (p *valuedProject) gotARequest() bool {
+// gotARequest reports whether the database of the project, or of a copy, has logged a request since a time.
+func (p *valuedProject) gotARequest(since time.Time) bool {
 	running := dockerOutput(p.t, "ps", "--quiet", "--filter", "label=example.project="+p.name)
 	return slices.ContainsFunc(strings.Fields(running), func(id string) bool {
-		log, _ := exec.CommandContext(p.t.Context(), "docker", "logs", "--tail=5", id).Output() // it may be gone
+		logs := exec.CommandContext(p.t.Context(), "docker", "logs", "--since", since.Format(time.RFC3339Nano), id)
+		log, _ := logs.Output() // the container may be gone
 		return strings.Contains(string(log), "got a request")
 	})
 }
