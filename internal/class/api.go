@@ -26,12 +26,18 @@ type Failure struct {
 	Error string `json:"error"`
 }
 
+// Protocol is the version of the HTTP API. A client works only with a server that states the same one. Raise it when a
+// client of this version cannot work with the previous server, such as for a new route or a new field of a request.
+const Protocol = 1
+
 // Info is the public information about a server: GET /api/class.
 type Info struct {
 	Class string    `json:"class"`
 	Time  time.Time `json:"time"`
 	// Closed means that students can join only with their personal links.
 	Closed bool `json:"closed,omitempty"`
+	// Protocol is the version of the API that the server speaks, or 0 if it states none.
+	Protocol int `json:"protocol"`
 }
 
 // Settings is the body of PUT /api/class. Fields that are missing stay as they are.

@@ -34,7 +34,7 @@ type Assignment struct {
 	// Extensions are later times for some students.
 	Extensions []Extension `json:"extensions,omitempty"`
 	// Excused are those for whom the assignment does not count. The server keeps the stored ones if it is nil, because
-	// older programs leave it out.
+	// a request may leave it out.
 	Excused []Excuse `json:"excused,omitzero"`
 	// Revision changes with each change of the assignment. A change that is based on an older revision is refused.
 	Revision int64 `json:"revision,omitempty"`

@@ -133,7 +133,7 @@ type Receipt struct {
 	Received time.Time `json:"received"`
 	Passed   int       `json:"passed"`
 	Points   float64   `json:"points"`
-	// Attempts is the number of the submission's Attempts. An older server keeps none.
+	// Attempts is the number of the submission's Attempts.
 	Attempts int `json:"attempts,omitempty"`
 }
 

@@ -8,9 +8,6 @@ import (
 // MaxLabBytes limits the size of the archive of a lecturer's lab.
 const MaxLabBytes = 8 << 20
 
-// LabsHeader is in the requests of a ddsctl that can fetch the labs of a class. Older ones know only their catalogue.
-const LabsHeader = "Ddsctl-Labs"
-
 // Offer is a version of a lecturer's lab. The lab is a ZIP archive without compression:
 // GET /api/students/ID/labs/VERSION.
 type Offer struct {

@@ -15,7 +15,7 @@ type Attempt struct {
 
 // Of returns the attempt that has earned the points of a mark, and then the newest one, as far as they exist.
 func Of(m board.Mark) (all []Attempt) {
-	if m.Graded == nil && m.Later == nil && m.Evidence != "" { // an older server does not know its time
+	if m.Graded == nil && m.Later == nil && m.Evidence != "" { // the time of this evidence is not known
 		m.Graded = &board.Attempt{Evidence: m.Evidence, Passed: true}
 	}
 

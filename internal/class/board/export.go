@@ -85,9 +85,9 @@ type Export struct {
 	Excused []Part `json:"excused,omitempty"`
 	// Dropped has the names of the students who are left out because they are dropped.
 	Dropped []string `json:"dropped,omitempty"`
-	// Attention lists what the instructor should decide before the grades are final. It is nil from an older server.
+	// Attention lists what the instructor should decide before the grades are final.
 	Attention []class.Attention `json:"attention"`
-	// ByReason is the same list, in which students with the same reason share an entry. It is nil from an older server.
+	// ByReason is the same list, in which students with the same reason share an entry.
 	ByReason []class.Attention `json:"attention_by_reason"`
 	// Pending is the number of pieces of evidence that the server has not judged yet. No gradebook is written then.
 	Pending int `json:"pending,omitempty"`

@@ -60,8 +60,6 @@ type Progress struct {
 	Worth    int     `json:"worth"`
 	// ExtraPoints are the points of its exercises that are optional or not assigned.
 	ExtraPoints float64 `json:"extra_points,omitempty"`
-	// ExtraWorth is 0, except from an older server, which gave students their own maximum after a lab had changed.
-	ExtraWorth int `json:"extra_worth,omitempty"`
 }
 
 // View is a summary of the class for display.

@@ -2,7 +2,6 @@ package client
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"net/url"
 
@@ -71,8 +70,7 @@ func (c *Client) SetMarkForAll(ctx context.Context, m class.SetMark) error {
 	return c.get(ctx, http.MethodPut, markForAll(m.Lab, m.Exercise), m, nil)
 }
 
-// UndoMarkForAll takes back the last such mark in an exercise. If there is none, the server responds with 422,
-// and an older one with 404.
+// UndoMarkForAll takes back the last such mark in an exercise. If there is none, the server responds with 422.
 func (c *Client) UndoMarkForAll(ctx context.Context, lab, exercise string) error {
 	return c.get(ctx, http.MethodDelete, markForAll(lab, exercise), nil, nil)
 }
@@ -87,12 +85,7 @@ func (c *Client) Standing(ctx context.Context) (rules standing.Rules, err error)
 }
 
 // StandingExtensions applies changes to the extensions for all assignments, and returns all of them. The duration
-// "none" withdraws one. An older server stores them only inside its assignments, so the caller passes those.
-func (c *Client) StandingExtensions(ctx context.Context, existing []class.Assignment, changes ...class.Extension,
-) (all []class.Extension, err error) {
-	err = c.get(ctx, http.MethodPatch, "/api/extensions", append([]class.Extension{}, changes...), &all)
-	if refusal, ok := errors.AsType[*Refusal](err); ok && refusal.Status == http.StatusNotFound {
-		return standing.List(standing.Change(standing.Adopt(nil, existing), changes...)), nil
-	}
-	return all, err
+// "none" withdraws one.
+func (c *Client) StandingExtensions(ctx context.Context, changes ...class.Extension) (all []class.Extension, _ error) {
+	return all, c.get(ctx, http.MethodPatch, "/api/extensions", append([]class.Extension{}, changes...), &all)
 }

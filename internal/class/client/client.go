@@ -10,6 +10,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"sync/atomic"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/class"
@@ -49,6 +50,8 @@ type Client struct {
 	bearer string
 	http   *http.Client
 	stop   func() // ends a server in this process, or is nil
+	// agreed is set once the server has stated the protocol of this client.
+	agreed atomic.Bool
 }
 
 // New returns a client for the link's server. bearer is the instructor's token, a student's ID.SECRET, or "".
@@ -84,7 +87,17 @@ func (c *Client) Close() {
 	}
 }
 
+// do sends a request, but only to a server that speaks this client's protocol.
 func (c *Client) do(ctx context.Context, method, path string, body any) (*http.Response, error) {
+	if !c.agreed.Load() {
+		if _, err := c.Info(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return c.send(ctx, method, path, body)
+}
+
+func (c *Client) send(ctx context.Context, method, path string, body any) (*http.Response, error) {
 	var text io.Reader
 	if body != nil {
 		encoded, err := json.Marshal(body)
@@ -97,11 +110,9 @@ func (c *Client) do(ctx context.Context, method, path string, body any) (*http.R
 	if err != nil {
 		return nil, err
 	}
-	request.Header.Set(class.PersonalHeader, "1")
 	if c.bearer != "" {
 		request.Header.Set("Authorization", "Bearer "+c.bearer)
 	}
-	request.Header.Set(class.LabsHeader, "1")
 	if body != nil {
 		request.Header.Set("Content-Type", "application/json")
 	}
@@ -132,6 +143,11 @@ func (c *Client) get(ctx context.Context, method, path string, body, into any) e
 	if err != nil {
 		return err
 	}
+	return c.decode(answer, into)
+}
+
+// decode reads the JSON of a response, unless into is nil, and closes it.
+func (c *Client) decode(answer *http.Response, into any) error {
 	defer func() { _ = answer.Body.Close() }()
 	if into == nil {
 		return nil
@@ -147,11 +163,6 @@ func (c *Client) get(ctx context.Context, method, path string, body, into any) e
 }
 
 func student(id string) string { return "/api/students/" + url.PathEscape(id) }
-
-// Info returns the public information about the class: its name.
-func (c *Client) Info(ctx context.Context) (info class.Info, err error) {
-	return info, c.get(ctx, http.MethodGet, "/api/class", nil, &info)
-}
 
 // Join creates a new student.
 func (c *Client) Join(ctx context.Context, token, name string) (joined class.Joined, err error) {
@@ -177,23 +188,7 @@ func (c *Client) Marks(ctx context.Context, id string) (marks []board.Mark, err 
 // Submit sends a submission. It is safe to send the same submission again.
 func (c *Client) Submit(ctx context.Context, id string, s class.Submission) (receipt class.Receipt, err error) {
 	path := student(id) + "/submissions/" + url.PathEscape(s.Key)
-	err = c.get(ctx, http.MethodPut, path, s, &receipt)
-	if olderServer(err) && len(s.Attempts) > 0 { // the receipt shows that they are missing
-		s.Attempts = nil
-		err = c.get(ctx, http.MethodPut, path, s, &receipt)
-	}
-	if without, had := withoutParts(s); had && olderServer(err) {
-		s = without
-		err = c.get(ctx, http.MethodPut, path, s, &receipt)
-	}
-	if olderServer(err) && len(s.Answers) > 0 {
-		s.Answers = nil
-		err = c.get(ctx, http.MethodPut, path, s, &receipt)
-	}
-	if olderServer(err) {
-		err = c.get(ctx, http.MethodPut, path, forOlderServer(s), &receipt)
-	}
-	return receipt, err
+	return receipt, c.get(ctx, http.MethodPut, path, s, &receipt)
 }
 
 // Student returns one student's record.
@@ -213,8 +208,7 @@ func (c *Client) Links(ctx context.Context) (links class.Links, err error) {
 
 // Import adds and changes the students of a roster.
 func (c *Client) Import(ctx context.Context, r class.RosterRequest) (report class.Imported, err error) {
-	err = c.get(ctx, http.MethodPost, "/api/roster", r, &report)
-	return report, forRoster(err)
+	return report, c.get(ctx, http.MethodPost, "/api/roster", r, &report)
 }
 
 // Set changes the settings of the class.

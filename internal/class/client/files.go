@@ -16,7 +16,9 @@ func InProcess(dial func(context.Context) (net.Conn, error), stop func()) *Clien
 		DialContext:         func(ctx context.Context, _, _ string) (net.Conn, error) { return dial(ctx) },
 		MaxIdleConnsPerHost: 64,
 	}
-	return &Client{server: "http://data-folder", http: &http.Client{Transport: transport}, stop: stop}
+	c := &Client{server: "http://data-folder", http: &http.Client{Transport: transport}, stop: stop}
+	c.agreed.Store(true) // the server is this program
+	return c
 }
 
 // Overview returns the class without its marks.

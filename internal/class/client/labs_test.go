@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"io/fs"
 	"net/http"
-	"net/http/httptest"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -23,11 +22,9 @@ func TestALabFromTheServerStaysInItsFolder(t *testing.T) {
 		_, err = file.Write(make([]byte, size))
 		require.NoError(t, err)
 		require.NoError(t, w.Close())
-		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(archive.Bytes()[cut:]) }))
-		defer server.Close()
-		c, err := New(Link{Server: server.URL}, "")
-		require.NoError(t, err)
-		defer c.Close()
+		c := clientOf(t, stating(class.Protocol, func(w http.ResponseWriter, _ *http.Request) {
+			_, _ = w.Write(archive.Bytes()[cut:])
+		}))
 		_, err = c.Lab(t.Context(), "ada", class.Offer{Lab: "quiz", Version: class.LabVersion(archive.Bytes())})
 		return err
 	}

@@ -93,10 +93,6 @@ func (m Member) try(ctx context.Context, server, last string) reached {
 		return reached{server: server, client: &Client{http: &http.Client{}}, err: err}
 	}
 	contact, err := c.Contact(ctx, m.ID, last)
-	var refusal *Refusal
-	if errors.As(err, &refusal) && (refusal.Status == http.StatusNotFound || refusal.Status == http.StatusMethodNotAllowed) {
-		contact, err = class.Contact{Class: m.Class, Name: m.Name, Known: true}, nil // an older server
-	}
 	return reached{server: server, client: c, contact: contact, err: err}
 }
 

@@ -20,7 +20,7 @@ func serveContact(t *testing.T, dir string, contact http.HandlerFunc) (address, 
 	t.Helper()
 	own, pin, err := secret.OwnCertificate(dir, []string{"127.0.0.1"}, time.Now())
 	require.NoError(t, err)
-	web := httptest.NewUnstartedServer(contact)
+	web := httptest.NewUnstartedServer(stating(class.Protocol, contact))
 	web.TLS = &tls.Config{Certificates: []tls.Certificate{own}, MinVersion: tls.VersionTLS13}
 	web.StartTLS()
 	t.Cleanup(web.Close)
@@ -59,18 +59,16 @@ func TestAMemberFollowsTheServerToItsOtherAddresses(t *testing.T) {
 	require.True(t, Later(err))
 }
 
-func TestAnOlderServerIsBelievedToHaveEverything(t *testing.T) {
-	address, pin := serveContact(t, t.TempDir(), http.NotFound)
-	m := Member{Joined: class.Joined{Class: "Autumn", ID: "0123456789abcdef", Name: "Ada"}, Pin: pin, Server: address}
-	same, c, contact, err := m.Reach(t.Context(), "x")
-	require.NoError(t, err)
-	c.Close()
-	require.True(t, contact.Known)
-	require.True(t, m.Same(same))
+func TestARefusalOfTheContactIsReturned(t *testing.T) {
+	for _, status := range []int{http.StatusNotFound, http.StatusUnauthorized} {
+		address, pin := serveContact(t, t.TempDir(), func(w http.ResponseWriter, _ *http.Request) {
+			w.WriteHeader(status)
+		})
+		m := Member{Joined: class.Joined{ID: "0123456789abcdef"}, Pin: pin, Server: address}
 
-	refusing, pin := serveContact(t, t.TempDir(), func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusUnauthorized) })
-	m.Server, m.Pin = refusing, pin
-	_, _, _, err = m.Reach(t.Context(), "")
-	var refusal *Refusal
-	require.ErrorAs(t, err, &refusal)
+		_, _, _, err := m.Reach(t.Context(), "")
+		var refusal *Refusal
+		require.ErrorAs(t, err, &refusal)
+		require.Equal(t, status, refusal.Status)
+	}
 }

@@ -47,11 +47,7 @@ func Find(name string) (Format, bool) {
 // Write writes the marks. It returns the names of the students who are not in the file, because the program that imports
 // it could not identify them. If that is everyone, it writes nothing and returns ErrNobody.
 func (f Format) Write(w io.Writer, marks board.Export) (missing []string, err error) {
-	if slices.ContainsFunc(marks.Students, hasOwnMaximum) {
-		return nil, errOlderServer
-	}
-	isPending := func(m board.Mark) bool { return m.Judged == class.Pending } // an older server does not count them
-	if marks.Pending > 0 || slices.ContainsFunc(marks.Marks, isPending) {
+	if marks.Pending > 0 {
 		return nil, errPending
 	}
 	table, missing, err := f.table(marks)
@@ -67,38 +63,17 @@ var ErrNobody = errors.New("Moodle identifies students by username, e-mail addre
 var errPending = errors.New("no gradebook was written, because the server is still grading evidence: " +
 	"try again in a minute")
 
-var errOlderServer = errors.New("the server's ddsctl adds up wrong totals after a lab has changed: " +
-	"start it again with this version")
-
-func hasOwnMaximum(row board.Row) bool {
-	return slices.ContainsFunc(row.Labs, func(p board.Progress) bool { return p.ExtraWorth != 0 })
-}
-
 // lab is a column with the points of a lab.
 type lab struct {
 	name  string
 	worth int
 }
 
-// labs returns the labs that make up the totals, in display order. Exports of older servers do not list what they are
-// worth, so that comes from each student's labs.
+// labs returns the labs that make up the totals, in display order.
 func labs(marks board.Export) []lab {
 	var list []lab
 	for _, name := range marks.Labs {
 		list = append(list, lab{name, marks.Worth[name]})
-	}
-	if marks.Labs != nil && marks.Worth != nil {
-		return list
-	}
-	for _, row := range marks.Students {
-		for _, p := range row.Labs {
-			i := slices.IndexFunc(list, func(l lab) bool { return l.name == p.Lab })
-			if i < 0 {
-				i = len(list)
-				list = append(list, lab{name: p.Lab})
-			}
-			list[i].worth = max(list[i].worth, p.Worth)
-		}
 	}
 	return list
 }

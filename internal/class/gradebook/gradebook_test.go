@@ -91,12 +91,6 @@ func TestCanvasGetsItsOwnColumnsAndThePointsPossible(t *testing.T) {
 	}, table(t, "canvas", class3()))
 }
 
-func TestAnExportOfAnOlderServerHasColumnsToo(t *testing.T) {
-	old := class3()
-	old.Labs = nil
-	require.Equal(t, []string{"cache", "queue"}, table(t, "gradebook", old)[0][6:8])
-}
-
 func TestAnAssignedLabThatNoStudentHasOpenedHasItsColumn(t *testing.T) {
 	b := lecture(class.Student{ID: "2", Name: "Émile", Number: "7"})
 	b.Assign(class.Assignment{Name: "one", Exercises: []string{"cache", "lock"}})
@@ -128,13 +122,6 @@ func TestTheColumnsHaveOnlyWhatIsAssigned(t *testing.T) {
 	require.Equal(t, [][]string{
 		{"ID number", "Name", "Total (%)", "cache (of 2)"}, {"1", "Ada", "100", "2"}, {"2", "Émile", "0", "0"},
 	}, table(t, "moodle", b.Export(time.Time{})))
-}
-
-func TestTheWrongTotalsOfAnOlderServerAreRefused(t *testing.T) {
-	old := class3()
-	old.Students[0].Labs[0].ExtraWorth = -1
-	_, err := Formats[0].Write(new(bytes.Buffer), old)
-	require.ErrorContains(t, err, "start it again with this version")
 }
 
 func TestCanvasNamesTheStudentsWhomItFindsOnlyByName(t *testing.T) {

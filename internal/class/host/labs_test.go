@@ -3,10 +3,7 @@ package host
 import (
 	"bytes"
 	"crypto/rand"
-	"encoding/json"
-	"io"
 	"io/fs"
-	"net/http"
 	"os"
 	"path/filepath"
 	"testing"
@@ -15,11 +12,10 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/client"
-	"github.com/ddsctl/ddsctl/internal/class/secret"
 	"github.com/ddsctl/ddsctl/labs"
 )
 
-func TestAStudentFetchesOnlyAnAssignedLabAndAnOlderProgramIsToldToUpdate(t *testing.T) {
+func TestAStudentFetchesOnlyAnAssignedLab(t *testing.T) {
 	c := Config{Data: t.TempDir(), Labs: t.TempDir(), Listen: free(t), Plain: true, Errors: t.Output()}
 	_, err := labs.Init(t.Context(), "etcd-locks", filepath.Join(c.Labs, "week-1", "locks"))
 	require.NoError(t, err)
@@ -65,25 +61,6 @@ func TestAStudentFetchesOnlyAnAssignedLabAndAnOlderProgramIsToldToUpdate(t *test
 	require.True(t, bytes.Equal(large, data))
 	_, err = stranger.Lab(t.Context(), joined.ID, contact.Labs[0])
 	require.ErrorContains(t, err, "join the class first")
-
-	released := func(lab string) string { // the request of 77363af
-		s := class.Submission{Version: 1, Key: secret.Key(), Lab: lab, Exercises: map[string]class.Exercise{"any": {Attempts: 1, Worth: 1}}}
-		body, err := json.Marshal(s)
-		require.NoError(t, err)
-		request, err := http.NewRequestWithContext(t.Context(), http.MethodPut, link.Server+"/api/students/"+joined.ID+"/submissions/"+s.Key, bytes.NewReader(body))
-		require.NoError(t, err)
-		request.Header.Set("Authorization", "Bearer "+joined.ID+"."+joined.Secret)
-		request.Close = true
-		answer, err := http.DefaultClient.Do(request)
-		require.NoError(t, err)
-		defer func() { _ = answer.Body.Close() }()
-		text, err := io.ReadAll(answer.Body)
-		require.NoError(t, err)
-		return answer.Status + string(text)
-	}
-	require.Contains(t, released("sharded-redis"), "200 OK")
-	require.Regexp(t, "^422.*update ddsctl", released("etcd-locks"))
-	require.Regexp(t, "^422.*update ddsctl", released("implement-etcd-locks"))
 
 	require.NoError(t, instructor.Unassign(t.Context(), "week-1"))
 	_, err = ada.Lab(t.Context(), joined.ID, contact.Labs[0])

@@ -68,7 +68,7 @@ func FetchSeeds(ctx context.Context) error {
 	defer c.Close()
 	assignments, err := c.Due(ctx, m.ID)
 	if err != nil {
-		return nil // an older server has no assignments
+		return nil // the next submission fetches them
 	}
 	return KeepSeeds(m, assignments)
 }

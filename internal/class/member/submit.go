@@ -55,11 +55,7 @@ func SubmitChanges(ctx context.Context, con *console.Console, m client.Member, q
 		ctx, cancel := context.WithTimeout(ctx, each)
 		defer cancel()
 		receipt, err := c.Submit(ctx, m.ID, s)
-		switch {
-		case err != nil:
-		case receipt.Attempts < len(s.Attempts):
-			con.Warn(s.Lab + ": the server's ddsctl is too old to keep the files of an attempt that has not passed")
-		default:
+		if err == nil {
 			saySources(ctx, con, s)
 		}
 		return receipt, Explain(err)

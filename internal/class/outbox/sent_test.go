@@ -26,6 +26,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/class/member"
 	"github.com/ddsctl/ddsctl/internal/class/outbox"
+	"github.com/ddsctl/ddsctl/internal/class/secret"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/learn/score"
 	"github.com/ddsctl/ddsctl/internal/learn/workbench"
@@ -93,7 +94,7 @@ type student struct {
 
 	mu       sync.Mutex
 	requests [][]byte
-	isOlder  bool // the server does not know attempts
+	protocol int
 }
 
 func newStudent(t *testing.T) *student {
@@ -101,7 +102,7 @@ func newStudent(t *testing.T) *student {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	xdg.Reload()
 
-	s := &student{t: t}
+	s := &student{t: t, protocol: class.Protocol}
 	s.con = console.New(nil, &s.said, &s.said)
 	server := httptest.NewServer(s)
 	t.Cleanup(server.Close)
@@ -122,9 +123,8 @@ func (s *student) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case path.Base(r.URL.Path) == "contact":
 		response = class.Contact{Class: "Autumn", Known: true}
-	case s.isOlder && len(submission.Attempts) > 0:
-		w.WriteHeader(http.StatusBadRequest)
-		response = class.Failure{Error: `json: unknown field "attempts"`}
+	case r.URL.Path == "/api/class":
+		response = class.Info{Protocol: s.protocol}
 	case r.Method == http.MethodPut:
 		response = class.Receipt{Attempts: len(submission.Attempts)}
 	}
@@ -313,10 +313,21 @@ func TestOnlyTheLastFailedAttemptIsHandedInAndOnlyOnce(t *testing.T) {
 	fail("third try")
 	sheet.Submit(t.Context(), s.con, false)
 	require.Contains(t, unpacked(t, s.requests), "third try", "a failed check reports it at once")
+}
 
-	s.isOlder = true
-	s.said.Reset()
-	s.byServer()
-	require.Contains(t, s.said.String(), "too old to keep the files")
-	require.NotContains(t, s.said.String(), "can read")
+func TestWorkStaysQueuedUntilTheServerSpeaksTheSameProtocol(t *testing.T) {
+	s := newStudent(t)
+	q, err := member.OpenQueue(s.Member)
+	require.NoError(t, err)
+	tried := map[string]class.Exercise{"any": {Attempts: 1, Worth: 1}}
+	require.NoError(t, q.Add(class.Submission{Version: 1, Key: secret.Key(), Lab: "waiting", Exercises: tried}))
+
+	s.protocol = 0
+	_, err = member.SubmitChanges(t.Context(), s.con, s.Member, q, nil, time.Minute, 0)
+	require.ErrorContains(t, err, "the class server runs an older ddsctl")
+
+	s.mu.Lock()
+	s.protocol = class.Protocol
+	s.mu.Unlock()
+	require.Contains(t, string(bytes.Join(s.byServer(), nil)), `"waiting"`)
 }

@@ -298,14 +298,10 @@ func (s *Server) keep(w http.ResponseWriter, r *http.Request, e Entry, received 
 		s.malformed(w, r, e, err)
 		return
 	}
-	if submission.Import == nil && e.Actor == instructor { // from an older ddsctl
+	if submission.Import == nil && e.Actor == instructor { // the record must show that the student did not send it
 		submission.Import = &class.Import{Time: s.options.Now().UTC()}
 	}
 	e.Detail = submission.Lab + " " + submission.Key
-	if why := s.needsUpdate(r, submission.Lab); why != "" {
-		s.deny(w, r, e, http.StatusUnprocessableEntity, why)
-		return
-	}
 	if isFull(s.live.size(id), submission) {
 		s.deny(w, r, e, http.StatusForbidden, "your record is full; ask your instructor")
 		return
@@ -330,10 +326,6 @@ func (s *Server) keep(w http.ResponseWriter, r *http.Request, e Entry, received 
 		e.Outcome = again
 	}
 	s.audit.add(e)
-	if update := s.tooOld(r, submission.Lab); update != "" {
-		s.fail(w, http.StatusUnprocessableEntity, update)
-		return
-	}
 	s.answer(w, record.Receipt())
 }
 

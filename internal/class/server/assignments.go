@@ -66,10 +66,6 @@ func (s *Server) assign(w http.ResponseWriter, r *http.Request) {
 		s.broken(w, r, e, err)
 		return
 	}
-	if !knowsPersonal(r) && !a.Personal && slices.ContainsFunc(others, func(o class.Assignment) bool { return o.Name == a.Name && o.Personal }) {
-		s.fail(w, http.StatusUnprocessableEntity, a.Name+" is personal, and your ddsctl would turn that off: update ddsctl")
-		return
-	}
 	a.Edition = editionOf(a, others)
 	old := slices.IndexFunc(others, func(o class.Assignment) bool { return o.Name == a.Name })
 	if old >= 0 && a.Excused == nil {

@@ -14,7 +14,9 @@ import (
 
 func (s *Server) info(w http.ResponseWriter, _ *http.Request) {
 	kept := s.live.kept()
-	s.answer(w, class.Info{Class: kept.Name, Time: s.options.Now().UTC(), Closed: kept.Closed})
+	s.answer(w, class.Info{
+		Class: kept.Name, Time: s.options.Now().UTC(), Closed: kept.Closed, Protocol: class.Protocol,
+	})
 }
 
 // code returns the sealed link for joining. It is public, because only the short code opens it.

@@ -2,13 +2,11 @@ package server
 
 import (
 	"context"
-	"fmt"
 	"net/http"
 	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/class"
-	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/class/handout"
 )
 
@@ -66,15 +64,4 @@ func (s *Server) sendLab(w http.ResponseWriter, r *http.Request, actor string, o
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(labTimeout)) // otherwise the usual one applies
 	w.Header().Set("Content-Type", "application/zip")
 	_, _ = w.Write(archive) // the client may have disconnected
-}
-
-// needsUpdate returns why a student's ddsctl is too old to submit a lab, or "" if it is not.
-func (s *Server) needsUpdate(r *http.Request, lab string) string {
-	own := slices.ContainsFunc(s.options.Course.Labs, func(l board.Lab) bool {
-		return l.Slug == lab && len(l.Versions) > 0 && l.Versions[len(l.Versions)-1].Name != ""
-	})
-	if !own || r.Header.Get(class.LabsHeader) != "" {
-		return ""
-	}
-	return fmt.Sprintf("this class has its own version of %s, which your ddsctl is too old to fetch: update ddsctl, and run `ddsctl class submit --all`", lab)
 }

@@ -115,7 +115,7 @@ func (s *Server) undoMarkAll(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case err != nil:
 		s.notCorrected(w, r, e, err)
-	case !found: // not 404, after which a released client undoes the mark of each student
+	case !found:
 		const text = "%.64s/%.64s has no grade for all students, so there is nothing to undo"
 		s.notCorrected(w, r, e, refusef(text, m.Lab, m.Exercise))
 	default:

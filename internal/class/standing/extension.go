@@ -108,16 +108,12 @@ func Change(rules []Extension, changes ...class.Extension) []Extension {
 }
 
 // Absorb returns the rules with what the entries of a new or changed assignment say about them. An entry with the
-// duration Withdrawn makes an exception. One with a new duration gives a rule, which is how older clients do that.
+// duration Withdrawn makes an exception.
 func Absorb(rules []Extension, a class.Assignment) []Extension {
 	for _, e := range a.Extensions {
 		i := slices.IndexFunc(rules, func(x Extension) bool { return x.isFor(e) })
-		_, isDuration := Length(e.Standing)
-		switch {
-		case i >= 0 && e.Standing == Withdrawn:
+		if i >= 0 && e.Standing == Withdrawn {
 			rules[i].except(a, time.Time{})
-		case isDuration && (i < 0 || rules[i].Duration != e.Standing):
-			rules = Change(rules, e)
 		}
 	}
 	return rules

@@ -28,12 +28,6 @@ func TestTheCopiesOfAReleasedStandingExtensionBecomeOneRule(t *testing.T) {
 	require.Empty(t, Change(rules, class.Extension{Student: "ada", Standing: Withdrawn}))
 }
 
-func TestTheCopyThatAnOlderClientSendsBecomesARule(t *testing.T) {
-	a := class.Assignment{Due: due, Extensions: []class.Extension{{Group: "B", Due: due, Standing: "2d"}}}
-	require.Equal(t, []Extension{{Group: "B", Duration: "2d"}}, Absorb(nil, a))
-	require.Empty(t, Own(a).Extensions)
-}
-
 func TestADayEndsAtTheSameTimeWhenTheClocksChange(t *testing.T) {
 	a := class.Assignment{Due: time.Date(2027, 10, 29, 16, 0, 0, 0, time.UTC), Zone: "Europe/Berlin"}
 	require.Equal(t, "2027-11-01T18:00:00+01:00", Extension{Duration: "3d"}.Until(a).Format(time.RFC3339))

@@ -102,7 +102,7 @@ func (o classAcceptOptions) acceptExercises(ctx context.Context, con *console.Co
 	for _, name := range o.exercises {
 		for _, row := range rows {
 			if err := change(ctx, acceptanceOf(row.ID, name)); err != nil {
-				return forOlderServer(err)
+				return err
 			}
 		}
 		switch {

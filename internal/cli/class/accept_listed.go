@@ -20,7 +20,7 @@ func (o classAcceptOptions) settle(ctx context.Context, con *console.Console, c 
 ) error {
 	overview, err := c.Overview(ctx)
 	if err != nil {
-		return forOlderServer(err)
+		return err
 	}
 	for _, name := range o.assignments {
 		if _, err := assignmentNamed(overview.Assignments, name); err != nil {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -23,7 +22,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/internal/console/overwrite"
 	"github.com/ddsctl/ddsctl/internal/learn/incident/cases"
-	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
 type classAssignOptions struct {
@@ -237,7 +235,7 @@ func unassign(ctx context.Context, con *console.Console, c *client.Client, names
 	var failures []error
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
 		if err := c.Unassign(ctx, name); err != nil {
-			failures = append(failures, fmt.Errorf("%s: %w", name, forOlderServer(err)))
+			failures = append(failures, fmt.Errorf("%s: %w", name, err))
 			continue
 		}
 		con.Say("%s is no longer assigned; what students submitted stays", name)
@@ -337,24 +335,6 @@ func optionalNotes(assigned []string) (notes []string) {
 	return notes
 }
 
-var errOlderServer = hint.Wrap(errors.New("the class server cannot do this, because it runs an older ddsctl"),
-	"update ddsctl on the server")
-
-// forOlderServer explains why a server of an older version refuses a request.
-func forOlderServer(err error) error {
-	refusal, isRefused := errors.AsType[*client.Refusal](err)
-	if !isRefused {
-		return err
-	}
-
-	lacksRoute := refusal.Status == http.StatusNotFound && strings.Contains(refusal.Text, "404")
-	lacksField := refusal.Status == http.StatusBadRequest && strings.Contains(refusal.Text, `unknown field "comment"`)
-	if lacksRoute || lacksField {
-		return errOlderServer
-	}
-	return err
-}
-
 func newAssignmentsCommand(con *console.Console) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "assignments",
@@ -376,7 +356,7 @@ func classAssignments(ctx context.Context, con *console.Console) error {
 	}
 	standing, err := member.CurrentStanding(ctx, m)
 	if err != nil {
-		return forOlderServer(member.Explain(err))
+		return member.Explain(err)
 	}
 	list := standing.Assignments
 	if err := member.KeepSeeds(m, list); err != nil {

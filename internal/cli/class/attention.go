@@ -17,14 +17,6 @@ const (
 	missingWork = "missing"
 )
 
-// entriesOf returns what needs attention. An older server has an entry for each student.
-func entriesOf(grades board.Export) []class.Attention {
-	if grades.ByReason == nil {
-		return grades.Attention
-	}
-	return grades.ByReason
-}
-
 // sayAttention prints the people who need attention to stderr, so that an export on stdout stays whole. The commands
 // work on the class in a data folder.
 func sayAttention(con *console.Console, data string, entries []class.Attention) {
@@ -37,8 +29,8 @@ func sayAttention(con *console.Console, data string, entries []class.Attention) 
 
 // sayNewAttention prints the entries that a change has caused.
 func sayNewAttention(con *console.Console, data string, before, after board.Export) {
-	entries := slices.DeleteFunc(slices.Clone(entriesOf(after)), func(e class.Attention) bool {
-		return slices.ContainsFunc(entriesOf(before), func(old class.Attention) bool {
+	entries := slices.DeleteFunc(slices.Clone(after.ByReason), func(e class.Attention) bool {
+		return slices.ContainsFunc(before.ByReason, func(old class.Attention) bool {
 			isSameWork := e.Kind == lateWork || slices.Equal(e.Exercises, old.Exercises)
 			return e.Kind == old.Kind && e.Assignment == old.Assignment && isSameWork
 		})

@@ -117,7 +117,7 @@ func onCopy(ctx context.Context, c *client.Client, config host.Config, use func(
 	}
 	original, err := c.Overview(ctx)
 	if err != nil {
-		return fmt.Errorf("%w: %w", errNoCopy, forOlderServer(err))
+		return fmt.Errorf("%w: %w", errNoCopy, err)
 	}
 	errOther := fmt.Errorf("%w: its etcd cluster has it under another prefix", errNoCopy)
 	copied, err := host.Open(ctx, config)

@@ -36,7 +36,7 @@ type classFile struct {
 func classFileOf(ctx context.Context, con *console.Console, c *client.Client, file string) (classFile, error) {
 	overview, err := c.Overview(ctx)
 	if err != nil {
-		return classFile{}, forOlderServer(err)
+		return classFile{}, err
 	}
 	posted := classFile{
 		Class:    classfile.NewClass(overview, time.Now()),

@@ -124,11 +124,7 @@ func classExport(ctx context.Context, con *console.Console, o classExportOptions
 			return err
 		}
 	}
-	if marks.Attention == nil {
-		con.Say("warning: the server's ddsctl is too old to list the students who need your attention")
-		return nil
-	}
-	sayAttention(con, o.data, entriesOf(marks))
+	sayAttention(con, o.data, marks.ByReason)
 	return nil
 }
 

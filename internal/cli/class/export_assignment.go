@@ -26,14 +26,11 @@ func assignmentNamed(all []class.Assignment, name string) (class.Assignment, err
 func onlyAssignment(ctx context.Context, c *client.Client, all board.Export, name string) (board.Export, error) {
 	overview, err := c.Overview(ctx)
 	if err != nil {
-		return all, forOlderServer(err)
+		return all, err
 	}
 	a, err := assignmentNamed(overview.Assignments, name)
 	if err != nil {
 		return all, err
-	}
-	if all.Assigned == nil {
-		return all, errOlderServer
 	}
 	out := all
 	out.Worth, out.NotDue, out.Excused = all.Assigned[name], nil, nil

@@ -132,7 +132,7 @@ func importWork(ctx context.Context, con *console.Console, o classImportOptions,
 func (o classImportOptions) planner(ctx context.Context, c *client.Client, now board.Export) (*intake.Planner, error) {
 	overview, err := c.Overview(ctx)
 	if err != nil {
-		return nil, forOlderServer(err)
+		return nil, err
 	}
 	d, err := o.decisions(now.Time) // the class's clock also dates the instructor's other decisions
 	if err != nil {
@@ -163,9 +163,6 @@ func (o classImportOptions) importInto(ctx context.Context, c *client.Client, fi
 	if r.before, err = c.Export(ctx); err != nil {
 		return r, err
 	}
-	if r.before.Attention == nil {
-		return r, errOlderServer
-	}
 	planner, err := o.planner(ctx, c, r.before)
 	if err != nil {
 		return r, err
@@ -173,9 +170,6 @@ func (o classImportOptions) importInto(ctx context.Context, c *client.Client, fi
 	if r.files, err = planner.Import(ctx, files, c.SubmitFor); err == nil {
 		var notes class.ImportNotes
 		notes, r.unknown = planner.Notes(r.files)
-		if r.before.ByReason == nil {
-			notes.Uploaded = nil // an older server refuses it
-		}
 		err = c.Set(ctx, class.Settings{Notes: &notes})
 	}
 	if err == nil {

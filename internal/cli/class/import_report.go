@@ -57,7 +57,7 @@ func (r importReport) print(con *console.Console, o classImportOptions) error {
 		if o.dryRun {
 			con.Say("\nafter the import:")
 		}
-		sayAttention(con, o.data, slices.Concat(entriesOf(r.after), r.unknown))
+		sayAttention(con, o.data, slices.Concat(r.after.ByReason, r.unknown))
 	}
 	if count[intake.Skipped] == len(r.files) {
 		return hint.Wrap(errors.New("there is no file of `ddsctl class submit` to import"),

@@ -72,7 +72,7 @@ func changedLabs(ctx context.Context, folder string, offers []class.Offer) (name
 func labsForFile(ctx context.Context, c *client.Client, data string) (folder, warning string, err error) {
 	overview, err := c.Overview(ctx)
 	if err != nil {
-		return "", "", forOlderServer(err)
+		return "", "", err
 	}
 	remedy := "add --labs FOLDER"
 	if isServed(c) {

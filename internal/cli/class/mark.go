@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -16,7 +15,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/class/member"
-	"github.com/ddsctl/ddsctl/internal/class/standing"
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
@@ -130,13 +128,13 @@ func classMark(ctx context.Context, con *console.Console, c *client.Client, befo
 			continue
 		}
 
-		switch err := o.store(ctx, c, rows, before.Marks); {
+		switch err := o.store(ctx, c, rows); {
 		case errors.Is(err, errNoMarkForAll):
 			con.Say("%s has no grade for all students, so there is nothing to undo; "+
 				"to undo the grades of single students, name them instead of --all", name)
 			continue
 		case err != nil:
-			return forOlderServer(err)
+			return err
 		}
 		if len(rows) != 1 {
 			continue
@@ -164,7 +162,7 @@ func comment(ctx context.Context, con *console.Console, c *client.Client, rows [
 			continue
 		}
 		if err := c.SetMark(ctx, row.ID, set); err != nil {
-			return forOlderServer(err)
+			return err
 		}
 		commented = append(commented, row.Name)
 	}
@@ -185,14 +183,9 @@ func comment(ctx context.Context, con *console.Console, c *client.Client, rows [
 }
 
 // store sets the mark of one exercise for some students, or takes it back.
-func (o classMarkOptions) store(ctx context.Context, c *client.Client, rows []board.Row, marks []board.Mark) error {
+func (o classMarkOptions) store(ctx context.Context, c *client.Client, rows []board.Row) error {
 	if o.all {
-		if needsCopies, err := o.storeForAll(ctx, c); !needsCopies {
-			return err
-		}
-		if o.undo && !o.isCopiedToAll(rows, marks) {
-			return errNoMarkForAll
-		}
+		return o.storeForAll(ctx, c)
 	}
 
 	for _, row := range rows {
@@ -211,42 +204,18 @@ func (o classMarkOptions) store(ctx context.Context, c *client.Client, rows []bo
 
 var errNoMarkForAll = errors.New("no grade for all students")
 
-// storeForAll sets the mark for all students, or takes it back. It reports whether the server is too old for that, and
-// needs a copy of the mark for each student.
-func (o classMarkOptions) storeForAll(ctx context.Context, c *client.Client) (needsCopies bool, err error) {
-	if o.undo {
-		err = c.UndoMarkForAll(ctx, o.mark.Lab, o.mark.Exercise)
-	} else {
-		err = c.SetMarkForAll(ctx, o.mark)
-	}
-	if errors.Is(forOlderServer(err), errOlderServer) {
-		return true, nil
+// storeForAll sets the mark for all students, or takes it back.
+func (o classMarkOptions) storeForAll(ctx context.Context, c *client.Client) error {
+	if !o.undo {
+		return c.SetMarkForAll(ctx, o.mark)
 	}
 
-	nothingToUndo := []int{http.StatusUnprocessableEntity, http.StatusNotFound}
+	err := c.UndoMarkForAll(ctx, o.mark.Lab, o.mark.Exercise)
 	refusal, isRefusal := errors.AsType[*client.Refusal](err)
-	if isRefusal && o.undo && slices.Contains(nothingToUndo, refusal.Status) {
-		return false, errNoMarkForAll
+	if isRefusal && refusal.Status == http.StatusUnprocessableEntity {
+		return errNoMarkForAll
 	}
-	return false, err
-}
-
-// isCopiedToAll reports whether the same mark was set for every student, with the same reason.
-func (o classMarkOptions) isCopiedToAll(rows []board.Row, marks []board.Mark) bool {
-	set := map[string][]class.SetMark{}
-	for _, m := range marks {
-		if m.Set {
-			own := class.SetMark{Lab: m.Lab, Exercise: m.Exercise, Points: m.Points, Reason: m.Why}
-			set[m.Student] = append(set[m.Student], own)
-		}
-	}
-
-	var ofEach [][]class.SetMark
-	for _, row := range rows {
-		ofEach = append(ofEach, set[row.ID])
-	}
-	_, found := standing.Copied(ofEach, o.mark.Lab, o.mark.Exercise)
-	return found
+	return err
 }
 
 // markOf returns a student's mark. It is worth 0 points if the student has none for the exercise.

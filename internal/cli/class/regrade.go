@@ -69,7 +69,7 @@ func classRegrade(ctx context.Context, con *console.Console, o classRegradeOptio
 	first.DryRun = o.DryRun || ask
 	report, err := c.Regrade(ctx, first)
 	if err != nil {
-		return forOlderServer(err)
+		return err
 	}
 	if err := printRegraded(con, report, o.Undo); err != nil {
 		return err

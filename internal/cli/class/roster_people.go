@@ -120,7 +120,7 @@ func (r rosterChange) drop(ctx context.Context, names []string) error {
 	rows, err := allNamed(r.view, names)
 	for _, row := range rows {
 		if err := r.c.Drop(ctx, row.ID); err != nil {
-			return forOlderServer(err)
+			return err
 		}
 		r.con.Say("%s is dropped, and the work stays; to take it back: ddsctl class roster --readmit %s",
 			row.Name, quote.Words(row.Name))
@@ -132,7 +132,7 @@ func (r rosterChange) readmit(ctx context.Context, names []string) error {
 	rows, err := allNamed(r.view, names)
 	for _, row := range rows {
 		if err := r.c.Readmit(ctx, row.ID); err != nil {
-			return forOlderServer(err)
+			return err
 		}
 		r.con.Say("%s is in the class, with %s of %d points", row.Name, console.Points(row.Points), row.Worth)
 	}
@@ -147,7 +147,7 @@ func (r rosterChange) merge(ctx context.Context, duplicates, kept []string) erro
 	for i := range duplicates {
 		from, into := rows[i], rows[len(duplicates)+i]
 		if err := r.c.Merge(ctx, from.ID, into.ID); err != nil {
-			return forOlderServer(err)
+			return err
 		}
 		now, err := r.c.Student(ctx, into.ID)
 		if err != nil {

@@ -16,9 +16,6 @@ func isTable(con *console.Console) bool { return con.Format == output.Table }
 
 // printRules prints only the standing rules of a class.
 func printRules(ctx context.Context, con *console.Console, s *schedule) error {
-	if s.isOlder {
-		return errOlderServer
-	}
 	if !isTable(con) {
 		return con.Print(s.rules, nil, nil)
 	}

@@ -3,7 +3,6 @@ package class
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -33,7 +32,7 @@ func (r sourceReader) resolve(ctx context.Context, what string, grades board.Exp
 	}
 
 	overview, err := r.client.Overview(ctx)
-	if err != nil && !errors.Is(forOlderServer(err), errOlderServer) {
+	if err != nil {
 		return nil, err
 	}
 	names := slices.Clone(grades.Labs)

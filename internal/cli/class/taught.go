@@ -50,9 +50,6 @@ type taughtLabs struct {
 func newTaughtLabs(ctx context.Context, c *client.Client) taughtLabs {
 	offers := sync.OnceValues(func() ([]class.Offer, error) {
 		overview, err := c.Overview(ctx)
-		if errors.Is(forOlderServer(err), errOlderServer) {
-			return nil, nil
-		}
 		return overview.Labs, err
 	})
 	return taughtLabs{client: c, offers: offers, known: map[string]taughtLab{}}
