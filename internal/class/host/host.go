@@ -103,9 +103,6 @@ func (c Config) run(ctx context.Context, kept *store.Store, handouts []handout.L
 	if err != nil {
 		return err
 	}
-	if err := kept.IndexNames(ctx); err != nil {
-		return err
-	}
 	if options.Local && c.Labs == "" {
 		c.Errors = nil // a command that changes no labs does not list them
 	}

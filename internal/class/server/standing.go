@@ -107,15 +107,11 @@ func (s *Server) undoMarkAll(w http.ResponseWriter, r *http.Request) {
 		}
 		return slices.Delete(history, last, last+1), nil
 	})
-	found := last >= 0
-	if err == nil && !found {
-		found, err = s.undoCopiedMark(r.Context(), m)
-	}
 
 	switch {
 	case err != nil:
 		s.notCorrected(w, r, e, err)
-	case !found:
+	case last < 0:
 		const text = "%.64s/%.64s has no grade for all students, so there is nothing to undo"
 		s.notCorrected(w, r, e, refusef(text, m.Lab, m.Exercise))
 	default:

@@ -25,7 +25,7 @@ type Extension struct {
 // Exception replaces a standing extension in an assignment, for as long as that keeps its due date.
 type Exception struct {
 	Due time.Time `json:"due"` // of the assignment
-	// Until is the extended date that an older release has stored. It is zero if there is no extension.
+	// Until is the extended date. It is zero if there is no extension.
 	Until time.Time `json:"until,omitzero"`
 }
 
@@ -57,7 +57,8 @@ func zoneOf(a class.Assignment) *time.Location {
 	return time.FixedZone("", offset)
 }
 
-func (x Extension) isFor(e class.Extension) bool {
+// IsFor reports whether the rule is for the same student or group as an entry of an assignment.
+func (x Extension) IsFor(e class.Extension) bool {
 	return x.Student == e.Student && class.FoldGroup(x.Group) == class.FoldGroup(e.Group)
 }
 
@@ -99,7 +100,7 @@ func Derive(a class.Assignment, rules []Extension) class.Assignment {
 // Change returns the rules after some were given or withdrawn. A rule that is given again loses its exceptions.
 func Change(rules []Extension, changes ...class.Extension) []Extension {
 	for _, change := range changes {
-		rules = slices.DeleteFunc(rules, func(x Extension) bool { return x.isFor(change) })
+		rules = slices.DeleteFunc(rules, func(x Extension) bool { return x.IsFor(change) })
 		if change.Standing != Withdrawn {
 			rules = append(rules, Extension{Student: change.Student, Group: change.Group, Duration: change.Standing})
 		}
@@ -111,15 +112,16 @@ func Change(rules []Extension, changes ...class.Extension) []Extension {
 // duration Withdrawn makes an exception.
 func Absorb(rules []Extension, a class.Assignment) []Extension {
 	for _, e := range a.Extensions {
-		i := slices.IndexFunc(rules, func(x Extension) bool { return x.isFor(e) })
+		i := slices.IndexFunc(rules, func(x Extension) bool { return x.IsFor(e) })
 		if i >= 0 && e.Standing == Withdrawn {
-			rules[i].except(a, time.Time{})
+			rules[i].Except(a, time.Time{})
 		}
 	}
 	return rules
 }
 
-func (x *Extension) except(a class.Assignment, until time.Time) {
+// Except replaces the rule in one assignment with a date, or with no extension if until is zero.
+func (x *Extension) Except(a class.Assignment, until time.Time) {
 	exceptions := map[string]Exception{}
 	maps.Copy(exceptions, x.Exceptions)
 	exceptions[a.Name] = Exception{Due: a.Due, Until: until}
@@ -132,36 +134,4 @@ func List(rules []Extension) (list []class.Extension) {
 		list = append(list, class.Extension{Student: x.Student, Group: x.Group, Standing: x.Duration})
 	}
 	return list
-}
-
-// Adopt returns the rules of a class whose release copied them into its assignments, and may also have listed them.
-// Every stored date stays as it is, and so does the lack of one, because grades depend on them.
-func Adopt(listed []class.Extension, assignments []class.Assignment) []Extension {
-	rules := Change(nil, listed...)
-	for _, a := range assignments {
-		for _, e := range a.Extensions {
-			if e.Standing != "" && !slices.ContainsFunc(rules, func(x Extension) bool { return x.isFor(e) }) {
-				rules = Change(rules, e)
-			}
-		}
-	}
-
-	for i, x := range rules {
-		for _, a := range assignments {
-			if !a.Due.IsZero() {
-				rules[i].except(a, x.copiedInto(a))
-			}
-		}
-	}
-	return rules
-}
-
-// copiedInto returns the latest date among the copies of a rule in an assignment, or zero.
-func (x Extension) copiedInto(a class.Assignment) (until time.Time) {
-	for _, e := range a.Extensions {
-		if e.Standing != "" && x.isFor(e) && e.Due.After(until) {
-			until = e.Due
-		}
-	}
-	return until
 }

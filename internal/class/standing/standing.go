@@ -36,20 +36,3 @@ func Applying(history []Mark, who class.Student, own class.SetMark) int {
 	}
 	return -1
 }
-
-// Copied returns the last mark in an exercise that an older release has set for all students, given the history of each
-// student's marks. Such a release stored a copy for each student, without a time. The mark of a class's only student
-// cannot be told from the student's own, so it does not count.
-func Copied(histories [][]class.SetMark, lab, exercise string) (class.SetMark, bool) {
-	if len(histories) < 2 {
-		return class.SetMark{}, false
-	}
-
-	for _, m := range slices.Backward(histories[0]) {
-		lacksIt := func(history []class.SetMark) bool { return !slices.Contains(history, m) }
-		if m.Lab == lab && m.Exercise == exercise && m.Time.IsZero() && !slices.ContainsFunc(histories, lacksIt) {
-			return m, true
-		}
-	}
-	return class.SetMark{}, false
-}

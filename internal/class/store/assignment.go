@@ -25,7 +25,7 @@ var (
 // returns ErrAssignmentChanged if another one is stored now. The result has the standing extensions, which are not
 // stored with it.
 func (s *Store) Assign(ctx context.Context, a class.Assignment) (class.Assignment, error) {
-	rules, err := s.adoptExtensions(ctx)
+	stored, err := s.Standing(ctx)
 	if err != nil {
 		return a, err
 	}
@@ -45,6 +45,7 @@ func (s *Store) Assign(ctx context.Context, a class.Assignment) (class.Assignmen
 	}
 	own.Revision = answer.Header.Revision
 
+	rules := stored.Extensions
 	if len(own.Extensions) < len(a.Extensions) {
 		rules, err = s.changeExtensions(ctx, func(rules []standing.Extension) []standing.Extension {
 			return standing.Absorb(rules, a)
@@ -55,10 +56,6 @@ func (s *Store) Assign(ctx context.Context, a class.Assignment) (class.Assignmen
 
 // Unassign deletes an assignment.
 func (s *Store) Unassign(ctx context.Context, name string) error {
-	if _, err := s.adoptExtensions(ctx); err != nil {
-		return err
-	}
-
 	answer, err := s.client.Delete(ctx, s.key("assignment", name))
 	switch {
 	case err != nil:

@@ -59,7 +59,7 @@ func Embedded(ctx context.Context, dir string) (*Store, error) {
 		return nil, err
 	}
 	s.removed = func() error { return atomicfile.Put(filepath.Join(dir, forgetMark), 0o600, nil) }
-	return s, nil
+	return s.migrated(ctx)
 }
 
 // start starts etcd in a folder that this process has locked. It calls unlock at the end, or if it fails.
@@ -165,16 +165,16 @@ func External(ctx context.Context, c Cluster) (*Store, error) {
 		return nil, fmt.Errorf("reach etcd at %v: %w", c.Endpoints, err)
 	}
 	s := newStore(client, c.Prefix, client.Close)
-	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
+	connecting, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
-	if _, _, err := s.Class(ctx); err != nil {
+	if _, _, err := s.Class(connecting); err != nil {
 		return nil, errors.Join(hint.Wrap(fmt.Errorf("reach etcd at %v: %w", c.Endpoints, err), "check the members with etcdctl endpoint status --endpoints ..."), s.Close())
 	}
-	return s, nil
+	return s.migrated(ctx)
 }
 
 // Restore creates a data folder from a copy of the database. It returns an error if the folder already contains a class
-// or the copy is damaged.
+// or the copy is damaged. Like any class, it is migrated when it is opened.
 func Restore(dir, file string) error {
 	if err := fitIntoMemory(file); err != nil {
 		return err

@@ -2,8 +2,6 @@ package store
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -21,9 +19,6 @@ func (s *Store) Standing(ctx context.Context) (rules standing.Rules, err error) 
 			rules.Extensions = *c.extensions
 		}
 	})
-	if err == nil && rules.Extensions == nil {
-		rules.Extensions, err = s.releasedExtensions(ctx)
-	}
 	return rules, err
 }
 
@@ -35,50 +30,19 @@ func (s *Store) ExtendAll(ctx context.Context, changes ...class.Extension) ([]cl
 	return standing.List(rules), err
 }
 
-// adoptExtensions stores the standing extensions of an older release as rules, and returns all rules. Call it before an
-// assignment is replaced or removed, because that may have their only copy.
-func (s *Store) adoptExtensions(ctx context.Context) ([]standing.Extension, error) {
-	return s.changeExtensions(ctx, func(rules []standing.Extension) []standing.Extension { return rules })
-}
-
 // changeExtensions changes the standing extensions, and returns them. It may call change several times.
 func (s *Store) changeExtensions(ctx context.Context, change func([]standing.Extension) []standing.Extension,
 ) (rules []standing.Extension, err error) {
-	adoptAndChange := func(stored []standing.Extension) (_ []standing.Extension, err error) {
-		if stored == nil {
-			if stored, err = s.releasedExtensions(ctx); err != nil {
-				return nil, err
-			}
-		}
+	apply := func(stored []standing.Extension) ([]standing.Extension, error) {
 		rules = change(stored)
 		return rules, nil
 	}
-	err = changeHistory(ctx, s, s.key("standing", "deadlines"), s.key("class"), adoptAndChange)
+	err = changeHistory(ctx, s, s.key("standing", "deadlines"), s.key("class"), apply)
 	return rules, err
 }
 
-// releasedExtensions returns the standing extensions as an older release has stored them, or nil if it has none.
-func (s *Store) releasedExtensions(ctx context.Context) ([]standing.Extension, error) {
-	answer, err := s.client.Get(ctx, s.key("standing", "extensions"))
-	if err != nil {
-		return nil, fmt.Errorf("read the standing extensions: %w", err)
-	}
-	var listed []class.Extension
-	for _, kv := range answer.Kvs {
-		if err := json.Unmarshal(kv.Value, &listed); err != nil {
-			return nil, fmt.Errorf("read %s: %w", kv.Key, err)
-		}
-	}
-
-	var stored []class.Assignment
-	collect := func(c Change) { stored = append(stored, *c.Assigned) }
-	_, err = s.ranges(ctx, [][2]string{prefixed(s.key("assignment") + "/")}, collect)
-	return standing.Adopt(listed, stored), err
-}
-
 // deriving returns a function that passes changes on to tell, with the standing extensions applied to each assignment.
-// When those change, it tells all assignments again. A class of an older release has copies instead, which count as
-// they are.
+// When those change, it tells all assignments again.
 func deriving(tell func(Change)) func(Change) {
 	var rules []standing.Extension
 	assignments := map[string]class.Assignment{}
@@ -97,9 +61,7 @@ func deriving(tell func(Change)) func(Change) {
 			delete(assignments, c.Unassigned)
 		case c.Assigned != nil:
 			assignments[c.Assigned.Name] = *c.Assigned
-			if rules != nil {
-				c.Assigned = new(standing.Derive(*c.Assigned, rules))
-			}
+			c.Assigned = new(standing.Derive(*c.Assigned, rules))
 		}
 		tell(c)
 	}

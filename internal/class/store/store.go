@@ -4,6 +4,7 @@
 // change it, by correcting the time of imported work. The progress of a class is computed from its submissions
 // (class/board) and not stored. Several servers can therefore share a cluster without any coordination.
 //
+//	PREFIX/schema                           the version of this layout (schema.go)
 //	PREFIX/class                            Class: hashes of the tokens
 //	PREFIX/student/ID                       class.Student
 //	PREFIX/name/FOLDED                      the ID of the student with that name, who joined with the open link
@@ -20,7 +21,6 @@
 //	PREFIX/regrades                         []class.Regrade: the history of regradings
 //	PREFIX/standing/marks                   []standing.Mark: the history of the marks for all students
 //	PREFIX/standing/deadlines               []standing.Extension: the extensions for all assignments
-//	PREFIX/standing/extensions              []class.Extension: an older release's list of them
 package store
 
 import (

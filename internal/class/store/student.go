@@ -241,21 +241,3 @@ func (s *Store) write(ctx context.Context, changed []class.Student, revisions ma
 	}
 	return true, nil
 }
-
-// IndexNames adds the missing keys of names. Older versions of ddsctl compared names in another way.
-func (s *Store) IndexNames(ctx context.Context) error {
-	return s.Edit(ctx, func(all []class.Student) ([]class.Student, error) {
-		names, err := s.names(ctx, 0)
-		if err != nil {
-			return nil, err
-		}
-		var missing []class.Student
-		for _, who := range all {
-			name := s.key("name", class.Fold(who.Name))
-			if found := names.of[who.ID]; len(found) != 1 || found[0] != name && found[0] != name+"/"+who.ID {
-				missing = append(missing, who)
-			}
-		}
-		return missing, nil
-	})
-}

@@ -51,7 +51,7 @@ func TestALargeRosterIsAddedWholeOrNotAtAll(t *testing.T) {
 	require.ErrorIs(t, s.Edit(t.Context(), func([]class.Student) ([]class.Student, error) { return list, refused }), refused)
 	before, err := s.client.Get(t.Context(), s.prefix, clientv3.WithPrefix(), clientv3.WithCountOnly())
 	require.NoError(t, err)
-	require.Zero(t, before.Count)
+	require.EqualValues(t, 1, before.Count, "only the schema")
 	require.NoError(t, s.Edit(t.Context(), add(list...)))
 	after, err := s.client.Get(t.Context(), s.key("student"), clientv3.WithPrefix())
 	require.NoError(t, err)
@@ -99,10 +99,10 @@ func TestNamesOfOlderVersionsAreIndexedAgain(t *testing.T) {
 	require.NoError(t, err)
 	_, err = s.client.Put(t.Context(), s.key("name", "charlotte weiß"), who.ID) // as in the first release
 	require.NoError(t, err)
-	require.NoError(t, s.IndexNames(t.Context()))
+	migrateAgain(t, s)
 	require.ErrorIs(t, s.Join(t.Context(), class.Student{ID: secret.ID(), Name: "CHARLOTTE WEISS"}), ErrNameTaken)
 	require.NoError(t, s.Remove(t.Context(), who.ID))
 	left, err := s.client.Get(t.Context(), s.prefix, clientv3.WithPrefix(), clientv3.WithCountOnly())
 	require.NoError(t, err)
-	require.Zero(t, left.Count, "the old name is gone as well")
+	require.EqualValues(t, 1, left.Count, "only the schema is left, and not the old name")
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/class/store"
 )
@@ -53,37 +52,11 @@ grades for all students:
    topz/which-one: 1 of 2 points (the question was unclear), except for Cy Young
 `, l.output("assign", "--all"))
 
-	for _, week := range []string{"week-1", "week-2"} { // the class now stores rules instead of copies
+	for _, week := range []string{"week-1", "week-2"} {
 		l.ok("assign", "--name", week, "--late", "50%")
 		requireSameGrades()
 	}
 
 	require.Contains(t, l.ok("assign", "--all", "--extend", "900000h", "--student", bob), bob+": from 2.5 to 3 of")
 	require.Contains(t, l.ok("assign", "--all", "--extend", "none", "--student", ada), ada+": from 3 to 2 of")
-}
-
-func TestAMarkThatAReleaseCopiedToAllStudentsIsUndoneOnce(t *testing.T) {
-	const question = lab + "/" + first
-	l := withoutClass(t)
-	l.enrol(ada, bob, cy)
-	l.assign("week-1", first)
-
-	mark := func(points float64, reason string) class.SetMark {
-		return class.SetMark{Lab: lab, Exercise: first, Points: points, Worth: 1, Reason: reason}
-	}
-	copied := mark(1, "unclear")
-	kept, err := store.Embedded(t.Context(), l.data)
-	require.NoError(t, err)
-	for name, history := range map[string][]class.SetMark{
-		ada: {mark(0.25, "before"), copied}, bob: {copied, mark(0.5, "afterwards")}, cy: {copied},
-	} {
-		replace := func([]class.SetMark) ([]class.SetMark, error) { return history, nil }
-		require.NoError(t, kept.ChangeMarks(t.Context(), l.ids[name], replace))
-	}
-	require.NoError(t, kept.Close())
-	require.Equal(t, "1 0.5 1", l.points())
-
-	l.ok("mark", "--all", question, "--undo")
-	require.Contains(t, l.ok("mark", "--all", question, "--undo"), "nothing to undo")
-	require.Equal(t, "0.25 0.5 0", l.points())
 }
