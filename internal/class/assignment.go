@@ -139,3 +139,14 @@ func (a Assignment) Check() error {
 
 // maxExtensions is the maximum number of extensions, and of excuses, of an assignment.
 const maxExtensions = 1000
+
+// LastDue returns the latest time at which an assignment is due for anybody, or zero if it never is.
+func (a Assignment) LastDue() time.Time {
+	due := a.Due
+	for _, e := range a.Extensions {
+		if !due.IsZero() && e.Due.After(due) {
+			due = e.Due
+		}
+	}
+	return due
+}

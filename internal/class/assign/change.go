@@ -227,3 +227,13 @@ func Wrong(cost *int, tries int) string {
 	}
 	return fmt.Sprintf("%s; only the first %d answers count", words, tries)
 }
+
+// Named returns the assignment with a name.
+func Named(all []class.Assignment, name string) (class.Assignment, error) {
+	i := slices.IndexFunc(all, func(a class.Assignment) bool { return a.Name == name })
+	if i < 0 {
+		err := fmt.Errorf("there is no assignment %q", name)
+		return class.Assignment{}, hint.Wrap(err, "`ddsctl class assign` lists them")
+	}
+	return all[i], nil
+}

@@ -3,6 +3,7 @@ package assign
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/ddsctl/ddsctl/internal/class"
 )
@@ -62,4 +63,17 @@ func (t Target) Excuse(a class.Assignment, excused bool) (class.Assignment, erro
 		a.Excused = append(a.Excused, class.Excuse{Student: t.student(), Group: t.Group})
 	}
 	return a, nil
+}
+
+// WasGiven reports whether an extension was given to the target itself.
+func (t Target) WasGiven(e class.Extension) bool { return t.is(e.Student, e.Group) }
+
+// OwnDue returns the latest date of the extensions that a target was given for one assignment, or zero.
+func (t Target) OwnDue(a class.Assignment) (due time.Time) {
+	for _, e := range a.Extensions {
+		if e.Standing == "" && t.WasGiven(e) && e.Due.After(due) {
+			due = e.Due
+		}
+	}
+	return due
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/assign"
 	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/console"
@@ -23,7 +24,7 @@ func (o classAcceptOptions) settle(ctx context.Context, con *console.Console, c 
 		return err
 	}
 	for _, name := range o.assignments {
-		if _, err := assignmentNamed(overview.Assignments, name); err != nil {
+		if _, err := assign.Named(overview.Assignments, name); err != nil {
 			return err
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/internal/class/member"
+	"github.com/ddsctl/ddsctl/internal/class/taught"
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
@@ -200,7 +201,7 @@ func classAssign(ctx context.Context, con *console.Console, o classAssignOptions
 }
 
 func changeAssignments(ctx context.Context, con *console.Console, c *client.Client, o classAssignOptions) error {
-	s, err := readSchedule(ctx, c)
+	s, err := c.Schedule(ctx)
 	if err != nil {
 		return err
 	}
@@ -216,13 +217,13 @@ func changeAssignments(ctx context.Context, con *console.Console, c *client.Clie
 	case o.isException():
 		changed, err = o.makeExceptions(ctx, con, s)
 	case o.change.Empty():
-		if err := printAssignments(ctx, con, c, s.assignments); err != nil {
+		if err := printAssignments(ctx, con, c, s.Assignments); err != nil {
 			return err
 		}
 		return tellRules(ctx, con, s)
 	default:
-		if changed, err = o.change.Apply(s.assignments); err == nil {
-			changed, err = s.assign(ctx, changed)
+		if changed, err = o.change.Apply(s.Assignments); err == nil {
+			changed, err = s.Assign(ctx, changed)
 		}
 	}
 	if err != nil {
@@ -263,7 +264,7 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 		return names[student] // "" if an older release has removed the student, but not the rule
 	}
 
-	taught := newTaughtLabs(ctx, c)
+	classLabs := taught.NewLabs(ctx, c)
 	for _, one := range list {
 		con.Tell("%s: %s", one.Name, strings.Join(one.Exercises, ", "))
 		zone, err := assign.Zone(one.Zone)
@@ -277,7 +278,7 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 				assign.Words(one.Due, zone), assign.From(time.Now(), one.Due), assign.Late(one.Late))
 		}
 		con.Tell("   %s", assign.Wrong(one.WrongCost, one.Tries))
-		needs, err := prerequisiteNotes(ctx, taught, one)
+		needs, err := classLabs.PrerequisiteNotes(ctx, one)
 		if err != nil {
 			return err
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/assign"
@@ -14,20 +13,20 @@ import (
 )
 
 // makeExceptions changes the extensions or the excuses of the assignment that the options name, and returns it.
-func (o classAssignOptions) makeExceptions(ctx context.Context, con *console.Console, s *schedule,
+func (o classAssignOptions) makeExceptions(ctx context.Context, con *console.Console, s *client.Schedule,
 ) (class.Assignment, error) {
 	names := o.change.Exercises
 	if o.change.Name != "" {
 		names = append(names, o.change.Name)
 	}
-	before, err := assign.Find(s.assignments, names...)
+	before, err := assign.Find(s.Assignments, names...)
 	if err != nil {
 		return before, err
 	}
 
 	var a class.Assignment
 	if o.namesPeople() {
-		a, err = o.forPeople(ctx, con, s.client, before)
+		a, err = o.forPeople(ctx, con, s.Client, before)
 	} else {
 		a, err = assign.Extension{Until: o.extend, Zone: o.change.Zone}.Apply(before)
 	}
@@ -36,7 +35,7 @@ func (o classAssignOptions) makeExceptions(ctx context.Context, con *console.Con
 	}
 
 	stillApplies := func(e class.Extension) bool { return e.Standing == "" || slices.Contains(a.Extensions, e) }
-	return s.assign(ctx, a, slices.DeleteFunc(slices.Clone(before.Extensions), stillApplies)...)
+	return s.Assign(ctx, a, slices.DeleteFunc(slices.Clone(before.Extensions), stillApplies)...)
 }
 
 // forPeople returns an assignment with the extensions or excuses of the named students and groups changed.
@@ -69,7 +68,7 @@ func (o classAssignOptions) extended(con *console.Console, a class.Assignment, t
 		return changed, err
 	}
 
-	if before := ownDue(a, t); ownDue(changed, t).Before(before) {
+	if before := t.OwnDue(a); t.OwnDue(changed).Before(before) {
 		zone, err := assign.Zone(a.Zone)
 		if err == nil {
 			warnOfLongerExtension(con, t, "until "+assign.Words(before, zone))
@@ -79,19 +78,9 @@ func (o classAssignOptions) extended(con *console.Console, a class.Assignment, t
 	return changed, nil
 }
 
-// ownDue returns the latest date of the extensions that a target was given for one assignment, or zero.
-func ownDue(a class.Assignment, t assign.Target) (due time.Time) {
-	for _, e := range a.Extensions {
-		if e.Standing == "" && isFor(t, e) && e.Due.After(due) {
-			due = e.Due
-		}
-	}
-	return due
-}
-
 // targets returns the students and groups that the options name.
 func (o classAssignOptions) targets(view board.View, a class.Assignment) (list []assign.Target, err error) {
-	rows, err := allNamed(view, o.students)
+	rows, err := view.AllNamed(o.students)
 	if err != nil {
 		return nil, err
 	}

@@ -6,59 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/internal/class/member"
 	"github.com/ddsctl/ddsctl/internal/class/outbox"
+	"github.com/ddsctl/ddsctl/internal/class/taught"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
-
-// prerequisites returns the IDs of the exercises that must be passed before one, also indirectly, in the order in which
-// they unlock each other.
-func prerequisites(all []format.Exercise, id string, done progress.Lab) (ids []string) {
-	seen := map[string]bool{id: true}
-	var visit func(id string)
-	visit = func(id string) {
-		i := slices.IndexFunc(all, func(ex format.Exercise) bool { return ex.ID == id })
-		if i < 0 {
-			return
-		}
-		for _, need := range done.Missing(all[i]) {
-			if !seen[need] {
-				seen[need] = true
-				visit(need)
-				ids = append(ids, need)
-			}
-		}
-	}
-
-	visit(id)
-	return ids
-}
-
-// prerequisiteNotes tells the instructor which exercises an assignment needs, but does not contain.
-func prerequisiteNotes(ctx context.Context, taught taughtLabs, a class.Assignment) (notes []string, err error) {
-	for _, name := range a.Exercises {
-		slug, id, isSingle := strings.Cut(name, "/")
-		if !isSingle {
-			continue
-		}
-		lab, err := taught.lab(ctx, slug)
-		if err != nil {
-			return nil, err
-		}
-
-		isAssigned := func(need string) bool { return a.Has(slug, need) }
-		if needs := slices.DeleteFunc(prerequisites(lab.exercises, id, progress.Lab{}), isAssigned); len(needs) > 0 {
-			notes = append(notes, fmt.Sprintf("%s also needs %s, which this assignment does not contain",
-				name, strings.Join(needs, " and ")))
-		}
-	}
-	return notes, nil
-}
 
 // sayTasks tells a student what the exercises of an assignment still need, and which files they submit. assigned lists
 // LAB or LAB/EXERCISE.
@@ -76,7 +31,7 @@ func sayTasks(ctx context.Context, con *console.Console, assignment string, assi
 		exercises := member.ExercisesOf(ctx, slug)
 
 		done, _ := progress.New("", nil).Load(slug) // without it, all prerequisites are named
-		if needs := prerequisites(exercises, id, done); len(needs) > 0 && done.Of(id).Passed == nil {
+		if needs := taught.Prerequisites(exercises, id, done); len(needs) > 0 && done.Of(id).Passed == nil {
 			con.Say("%s: to unlock %s, first pass %s", assignment, name, strings.Join(needs, ", then "))
 		}
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/class/client"
+	"github.com/ddsctl/ddsctl/internal/class/gradechange"
 	"github.com/ddsctl/ddsctl/internal/class/host"
 	"github.com/ddsctl/ddsctl/internal/class/store"
 	"github.com/ddsctl/ddsctl/internal/console"
@@ -82,7 +83,7 @@ func (g grading) apply(ctx context.Context, con *console.Console, c *client.Clie
 }
 
 func (g grading) report(con *console.Console, before, after board.Export, isDone bool) {
-	changes := gradeChanges(before, after)
+	changes := gradechange.Between(before, after)
 	if len(changes) > 0 || isDone && (g.dryRun || len(after.Marks) > 0) {
 		sayChanges(con, changes, len(after.Students), g.dryRun)
 	}

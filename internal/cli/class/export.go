@@ -107,7 +107,11 @@ func classExport(ctx context.Context, con *console.Console, o classExportOptions
 		return err
 	}
 	if o.assignment != "" {
-		if marks, err = onlyAssignment(ctx, c, marks, o.assignment); err != nil {
+		overview, err := c.Overview(ctx)
+		if err != nil {
+			return err
+		}
+		if marks, err = gradebook.OnlyAssignment(marks, overview, o.assignment); err != nil {
 			return err
 		}
 	}

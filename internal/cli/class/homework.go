@@ -41,7 +41,7 @@ func OpenHomework(ctx context.Context, con *console.Console) (open []class.Assig
 		}
 
 		for _, a := range all {
-			if a.Due = lastDue(a); a.Due.IsZero() || a.Due.After(time.Now()) {
+			if a.Due = a.LastDue(); a.Due.IsZero() || a.Due.After(time.Now()) {
 				open = append(open, a)
 			}
 		}
@@ -59,17 +59,6 @@ func assignmentsIn(ctx context.Context, con *console.Console, data string) ([]cl
 	defer c.Close()
 
 	return c.Assignments(ctx)
-}
-
-// lastDue returns the latest time at which an assignment is due for anybody, or zero if it never is.
-func lastDue(a class.Assignment) time.Time {
-	due := a.Due
-	for _, e := range a.Extensions {
-		if !due.IsZero() && e.Due.After(due) {
-			due = e.Due
-		}
-	}
-	return due
 }
 
 // rememberedClasses returns the other data folders that `class assign` has used, the latest first.

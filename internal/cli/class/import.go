@@ -142,11 +142,11 @@ func (o classImportOptions) planner(ctx context.Context, c *client.Client, now b
 		return nil, exit.Usagef("--received %s is before the class was created", o.received)
 	}
 	for _, name := range o.assignments {
-		if _, err := assignmentNamed(overview.Assignments, name); err != nil {
+		if _, err := assign.Named(overview.Assignments, name); err != nil {
 			return nil, err
 		}
 	}
-	rows, err := allNamed(board.View{Students: now.Students}, o.students)
+	rows, err := board.View{Students: now.Students}.AllNamed(o.students)
 	if err != nil {
 		return nil, err
 	}

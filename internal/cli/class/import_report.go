@@ -9,6 +9,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/board"
+	"github.com/ddsctl/ddsctl/internal/class/gradechange"
 	"github.com/ddsctl/ddsctl/internal/class/intake"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
@@ -96,7 +97,7 @@ func (r importReport) sayTimes(con *console.Console, o classImportOptions, hasNe
 // sayChanges lists the students whose totals change. After a real import, it leaves out those who only gain what they
 // have handed in, because the table of files names them.
 func (r importReport) sayChanges(con *console.Console, isTrial bool) {
-	changes := gradeChanges(r.before, r.after)
+	changes := gradechange.Between(r.before, r.after)
 	if isTrial || len(changes) == 0 {
 		sayChanges(con, changes, len(r.after.Students), isTrial)
 		return
@@ -106,7 +107,8 @@ func (r importReport) sayChanges(con *console.Console, isTrial bool) {
 	for _, f := range r.files {
 		hasNewWork[f.Name] = hasNewWork[f.Name] || f.Outcome == intake.Imported
 	}
-	changes = slices.DeleteFunc(changes, func(c gradeChange) bool { return hasNewWork[c.name] && !c.isRemarkable })
+	isExpected := func(c gradechange.Change) bool { return hasNewWork[c.Name] && !c.IsRemarkable }
+	changes = slices.DeleteFunc(changes, isExpected)
 	if len(changes) == 0 {
 		con.Say("the grades of %s have changed; `ddsctl class roster` shows them", students)
 		return

@@ -6,10 +6,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/class/handout"
@@ -43,30 +41,6 @@ func lastLabs(data string) string {
 	return string(folder)
 }
 
-// changedLabs returns the labs that are new in a folder, have changed, or have left it.
-func changedLabs(ctx context.Context, folder string, offers []class.Offer) (names []string, err error) {
-	folders, _, err := handout.Folders(folder)
-	if err != nil {
-		return nil, err
-	}
-	now, err := handout.Pack(ctx, folders)
-	if err != nil {
-		return nil, err
-	}
-	for _, o := range offers {
-		if !slices.ContainsFunc(now, func(l handout.Lab) bool { return l.Slug == o.Lab }) {
-			names = append(names, o.Lab)
-		}
-	}
-	for _, l := range now {
-		isSame := func(o class.Offer) bool { return o.Lab == l.Slug && o.Version == l.Version() }
-		if !slices.ContainsFunc(offers, isSame) {
-			names = append(names, l.Slug)
-		}
-	}
-	return names, nil
-}
-
 // labsForFile returns the folder whose labs a class must get before its file is written, or "". If the file may not
 // have the labs as they are now, warning says so.
 func labsForFile(ctx context.Context, c *client.Client, data string) (folder, warning string, err error) {
@@ -84,7 +58,7 @@ func labsForFile(ctx context.Context, c *client.Client, data string) (folder, wa
 		}
 		return "", warning, nil
 	}
-	changed, err := changedLabs(ctx, folder, overview.Labs)
+	changed, err := handout.Changed(ctx, folder, overview.Labs)
 	switch {
 	case err != nil && ctx.Err() == nil:
 		return "", fmt.Sprintf("the class file has your labs as the class last got them, because %s cannot be used; "+
@@ -118,7 +92,7 @@ func changeLabsBeforeServing(ctx context.Context, con *console.Console, config h
 	if err != nil {
 		return err
 	}
-	changed, _ := changedLabs(ctx, g.labs, overview.Labs) // the server reports the error
+	changed, _ := handout.Changed(ctx, g.labs, overview.Labs) // the server reports the error
 	if len(changed) == 0 || os.Getenv(classLinkVariable) != "" {
 		return nil
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/class/host"
 	"github.com/ddsctl/ddsctl/internal/class/sheet"
 	"github.com/ddsctl/ddsctl/internal/cli/command"
@@ -153,7 +154,7 @@ func personalLinks(ctx context.Context, con *console.Console, o classLinkOptions
 	}
 	rows := [][]string{}
 	for _, s := range links.Students {
-		rows = append(rows, []string{s.Name, identifiers(s.Number, s.Accounts), s.Email, yesNo(s.Joined), s.Link})
+		rows = append(rows, []string{s.Name, board.Identifiers(s.Number, s.Accounts), s.Email, yesNo(s.Joined), s.Link})
 	}
 	header := []string{"STUDENT", "NUMBER", "E-MAIL", "JOINED", "LINK"}
 	return con.Print(links.Students, header, rows, "NUMBER", "E-MAIL")

@@ -2,8 +2,6 @@ package class
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -11,7 +9,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/class/host"
@@ -194,50 +191,13 @@ func changeRoster(ctx context.Context, con *console.Console, c *client.Client, o
 	return printRoster(con, view)
 }
 
-// identifiers returns a student's number, login and Canvas ID for a table.
-func identifiers(number string, a class.Accounts) string {
-	var all []string
-	for _, id := range [][2]string{{"", number}, {"login ", a.Login}, {"Canvas ID ", a.CanvasID}} {
-		if id[1] != "" {
-			all = append(all, id[0]+id[1])
-		}
-	}
-	return strings.Join(all, ", ")
-}
-
-// findStudent is like named, for the roster that the server has now.
+// findStudent is like View.Named, for the roster that the server has now.
 func findStudent(ctx context.Context, c *client.Client, who string) (board.Row, error) {
 	view, err := c.Roster(ctx)
 	if err != nil {
 		return board.Row{}, err
 	}
-	return named(view, who)
-}
-
-// named returns the student with the given ID or number, or else with that name, e-mail address or account.
-func named(view board.View, who string) (board.Row, error) {
-	var found []board.Row
-	for _, row := range slices.Concat(view.Students, view.Dropped) {
-		if row.ID == who || who != "" && row.Number == who {
-			return row, nil
-		}
-		same := func(text string) bool { return text != "" && class.Fold(text) == class.Fold(who) }
-		if same(row.Name) || same(row.Email) || same(row.Login) || same(row.CanvasID) {
-			found = append(found, row)
-		}
-	}
-	switch len(found) {
-	case 0:
-		return board.Row{}, fmt.Errorf("no student in this class is called %q", who)
-	case 1:
-		return found[0], nil
-	}
-	text := fmt.Sprintf("%d students are called %q; use the ID:", len(found), who)
-	for _, row := range found {
-		text += fmt.Sprintf("\n  %s  %s", row.ID,
-			strings.TrimSpace(identifiers(row.Number, row.Accounts)+" "+row.Email))
-	}
-	return board.Row{}, errors.New(text)
+	return view.Named(who)
 }
 
 // maxStuck is the number of stuck students that `class roster` names.

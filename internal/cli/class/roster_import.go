@@ -96,12 +96,12 @@ func classImport(ctx context.Context, con *console.Console, c *client.Client, li
 	}
 	rows := [][]string{}
 	for _, one := range report.Added {
-		rows = append(rows, []string{fmt.Sprint(one.Line), "add", one.Name, identifiers(one.Number, one.Accounts),
+		rows = append(rows, []string{fmt.Sprint(one.Line), "add", one.Name, board.Identifiers(one.Number, one.Accounts),
 			one.Email, one.Group})
 	}
 	for _, one := range report.Changed {
 		rows = append(rows, []string{fmt.Sprint(one.Line), "change " + strings.Join(one.What, ", "), one.Name,
-			identifiers(one.Number, one.Accounts), one.Email, one.Group})
+			board.Identifiers(one.Number, one.Accounts), one.Email, one.Group})
 	}
 	if err := con.Print(report, []string{"LINE", "CHANGE", "STUDENT", "NUMBER", "E-MAIL", "GROUP"}, rows); err != nil {
 		return err

@@ -23,31 +23,6 @@ type rosterChange struct {
 	yes  bool
 }
 
-// allNamed returns the students with some names, each one once.
-func allNamed(view board.View, names []string) (rows []board.Row, err error) {
-	for _, name := range names {
-		row, err := named(view, name)
-		if err != nil {
-			return nil, err
-		}
-		if !slices.ContainsFunc(rows, func(other board.Row) bool { return other.ID == row.ID }) {
-			rows = append(rows, row)
-		}
-	}
-	return rows, nil
-}
-
-// eachNamed is like allNamed, but returns one student for each name.
-func eachNamed(view board.View, names []string) (rows []board.Row, err error) {
-	rows = make([]board.Row, len(names))
-	for i, name := range names {
-		if rows[i], err = named(view, name); err != nil {
-			return nil, err
-		}
-	}
-	return rows, nil
-}
-
 // agreed asks a question, unless --yes has answered it.
 func (r rosterChange) agreed(ctx context.Context, question string) (bool, error) {
 	if r.yes {
@@ -57,7 +32,7 @@ func (r rosterChange) agreed(ctx context.Context, question string) (bool, error)
 }
 
 func (r rosterChange) rename(ctx context.Context, old, names []string) error {
-	rows, err := eachNamed(r.view, old)
+	rows, err := r.view.EachNamed(old)
 	for i, row := range rows {
 		if err := r.c.Rename(ctx, row.ID, names[i]); err != nil {
 			return err
@@ -68,7 +43,7 @@ func (r rosterChange) rename(ctx context.Context, old, names []string) error {
 }
 
 func (r rosterChange) remove(ctx context.Context, names []string) error {
-	rows, err := allNamed(r.view, names)
+	rows, err := r.view.AllNamed(names)
 	for _, row := range rows {
 		work := console.Count(row.Submissions, "submission")
 		agreed, err := r.agreed(ctx, fmt.Sprintf("remove %s and everything they submitted (%s)?", row.Name, work))
@@ -93,7 +68,7 @@ type newSecret struct {
 }
 
 func (r rosterChange) reset(ctx context.Context, names []string) error {
-	rows, err := allNamed(r.view, names)
+	rows, err := r.view.AllNamed(names)
 	var secrets []newSecret
 	var table [][]string
 	for _, row := range rows {
@@ -117,7 +92,7 @@ func (r rosterChange) reset(ctx context.Context, names []string) error {
 }
 
 func (r rosterChange) drop(ctx context.Context, names []string) error {
-	rows, err := allNamed(r.view, names)
+	rows, err := r.view.AllNamed(names)
 	for _, row := range rows {
 		if err := r.c.Drop(ctx, row.ID); err != nil {
 			return err
@@ -129,7 +104,7 @@ func (r rosterChange) drop(ctx context.Context, names []string) error {
 }
 
 func (r rosterChange) readmit(ctx context.Context, names []string) error {
-	rows, err := allNamed(r.view, names)
+	rows, err := r.view.AllNamed(names)
 	for _, row := range rows {
 		if err := r.c.Readmit(ctx, row.ID); err != nil {
 			return err
@@ -140,7 +115,7 @@ func (r rosterChange) readmit(ctx context.Context, names []string) error {
 }
 
 func (r rosterChange) merge(ctx context.Context, duplicates, kept []string) error {
-	rows, err := eachNamed(r.view, slices.Concat(duplicates, kept))
+	rows, err := r.view.EachNamed(slices.Concat(duplicates, kept))
 	if err != nil {
 		return err
 	}
@@ -167,7 +142,7 @@ func (r rosterChange) unmerge(ctx context.Context, names []string) error {
 			merged.Students = append(merged.Students, board.Row{ID: other.ID, Name: other.Name})
 		}
 	}
-	rows, err := allNamed(merged, names)
+	rows, err := merged.AllNamed(names)
 	if err != nil {
 		var known []string
 		for _, row := range merged.Students {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/class/standing"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
@@ -15,22 +16,22 @@ import (
 func isTable(con *console.Console) bool { return con.Format == output.Table }
 
 // printRules prints only the standing rules of a class.
-func printRules(ctx context.Context, con *console.Console, s *schedule) error {
+func printRules(ctx context.Context, con *console.Console, s *client.Schedule) error {
 	if !isTable(con) {
-		return con.Print(s.rules, nil, nil)
+		return con.Print(s.Rules, nil, nil)
 	}
-	if s.rules.IsEmpty() {
+	if s.Rules.IsEmpty() {
 		con.Say("there is no extension for all assignments, and no grade for all students")
 	}
 	return tellRules(ctx, con, s)
 }
 
 // tellRules adds the standing rules to a list for people.
-func tellRules(ctx context.Context, con *console.Console, s *schedule) error {
-	if !isTable(con) || s.rules.IsEmpty() {
+func tellRules(ctx context.Context, con *console.Console, s *client.Schedule) error {
+	if !isTable(con) || s.Rules.IsEmpty() {
 		return nil
 	}
-	names, err := studentNames(ctx, s.client)
+	names, err := studentNames(ctx, s.Client)
 	if err != nil {
 		return err
 	}
@@ -41,18 +42,18 @@ func tellRules(ctx context.Context, con *console.Console, s *schedule) error {
 		}
 	}
 	section("extensions for all assignments", extensionLines(s, names))
-	section("grades for all students", markLines(s.rules.Marks, names))
+	section("grades for all students", markLines(s.Rules.Marks, names))
 	return nil
 }
 
-func extensionLines(s *schedule, names map[string]string) (lines []string) {
-	for _, x := range s.rules.Extensions {
+func extensionLines(s *client.Schedule, names map[string]string) (lines []string) {
+	for _, x := range s.Rules.Extensions {
 		if x.Group == "" && names[x.Student] == "" { // the student was removed
 			continue
 		}
 
 		var except []string
-		for _, a := range s.dated() {
+		for _, a := range s.Dated() {
 			if x.Until(a).IsZero() {
 				except = append(except, a.Name)
 			}

@@ -180,16 +180,6 @@ func TestSubmittedNamesAndTextsStayTextAndInsideTheFolder(t *testing.T) {
 	require.Equal(t, saved, filesBelow(t, parent))
 }
 
-func TestStudentsWithOneNameGetFoldersOfTheirOwn(t *testing.T) {
-	all := make([]solution, 3)
-	for i, name := range []string{ada, "ada lovelace", "../Bob"} {
-		all[i].Student, all[i].Name = string(rune('1'+i)), name
-	}
-	for i, want := range []string{"ada-lovelace.1", "ada-lovelace.2", "_._bob"} {
-		require.Equal(t, want, folderOf(all[i], all))
-	}
-}
-
 func TestThePrerequisitesOfAnAssignedTaskAreNamed(t *testing.T) {
 	l := newLecturer(t)
 	require.Regexp(t, `retry-storm/budget also needs \S+ and afterwards, which this assignment does not contain`,

@@ -49,7 +49,7 @@ func (w whom) among(ctx context.Context, c *client.Client, grades board.Export) 
 	if err != nil {
 		return nil, err
 	}
-	return allNamed(view, w.names)
+	return view.AllNamed(w.names)
 }
 
 // isExercise reports whether an argument is meant as an exercise, and not as points such as 1/2.

@@ -1,4 +1,5 @@
-package class
+// Package taught reads the labs of a class for its instructor, as its students get them.
+package taught
 
 import (
 	"context"
@@ -17,46 +18,47 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
-// taughtLab is a lab as the students of a class get it now. It has no exercises if the class does not know it.
-type taughtLab struct {
-	exercises []format.Exercise
-	version   string // of the instructor's own lab, or ""
-	// isProgram is set for the stages of a program and the rounds of a brief, which all improve the same files.
-	isProgram bool
+// Lab is a lab as the students of a class get it now. It has no exercises if the class does not know it.
+type Lab struct {
+	Exercises []format.Exercise
+	Version   string // of the instructor's own lab, or ""
+	// IsProgram is set for the stages of a program and the rounds of a brief, which all improve the same files.
+	IsProgram bool
 	file      func(name string) ([]byte, error)
 }
 
-// hasSource reports whether students submit files for an exercise. An unknown one may be of an earlier version.
-func (l taughtLab) hasSource(id string) bool {
-	i := slices.IndexFunc(l.exercises, func(ex format.Exercise) bool { return ex.ID == id })
-	return l.isProgram || i < 0 || l.exercises[i].Edit != nil
+// HasSource reports whether students submit files for an exercise. An unknown one may be of an earlier version.
+func (l Lab) HasSource(id string) bool {
+	i := slices.IndexFunc(l.Exercises, func(ex format.Exercise) bool { return ex.ID == id })
+	return l.IsProgram || i < 0 || l.Exercises[i].Edit != nil
 }
 
-// start returns a file as it was before a student edited it.
-func (l taughtLab) start(name string) ([]byte, error) {
-	if l.isProgram {
+// Start returns a file as it was before a student edited it.
+func (l Lab) Start(name string) ([]byte, error) {
+	if l.IsProgram {
 		name = path.Join("starter", name)
 	}
 	return l.file(name)
 }
 
-// taughtLabs reads the labs of a class for its instructor, each once.
-type taughtLabs struct {
+// Labs reads the labs of a class for its instructor, each once.
+type Labs struct {
 	client *client.Client
 	offers func() ([]class.Offer, error)
-	known  map[string]taughtLab
+	known  map[string]Lab
 }
 
-func newTaughtLabs(ctx context.Context, c *client.Client) taughtLabs {
+// NewLabs returns the labs of the class that an instructor's client reaches.
+func NewLabs(ctx context.Context, c *client.Client) Labs {
 	offers := sync.OnceValues(func() ([]class.Offer, error) {
 		overview, err := c.Overview(ctx)
 		return overview.Labs, err
 	})
-	return taughtLabs{client: c, offers: offers, known: map[string]taughtLab{}}
+	return Labs{client: c, offers: offers, known: map[string]Lab{}}
 }
 
-// lab returns the instructor's own lab with a name, or else that of the catalogue.
-func (t taughtLabs) lab(ctx context.Context, slug string) (lab taughtLab, err error) {
+// Lab returns the instructor's own lab with a name, or else that of the catalogue.
+func (t Labs) Lab(ctx context.Context, slug string) (lab Lab, err error) {
 	if lab, found := t.known[slug]; found {
 		return lab, nil
 	}
@@ -82,36 +84,36 @@ func (t taughtLabs) lab(ctx context.Context, slug string) (lab taughtLab, err er
 	return lab, nil
 }
 
-func (t taughtLabs) ownLab(ctx context.Context, o class.Offer, slug string) (taughtLab, error) {
+func (t Labs) ownLab(ctx context.Context, o class.Offer, slug string) (Lab, error) {
 	archive, err := t.client.LabArchive(ctx, o)
 	if err != nil {
-		return taughtLab{}, err
+		return Lab{}, err
 	}
 	files, err := client.LabFiles(archive, o)
 	if err == nil && slug != o.Lab {
 		files, err = fs.Sub(files, handout.StagesFolder)
 	}
 	if err != nil {
-		return taughtLab{}, err
+		return Lab{}, err
 	}
 
 	text, err := fs.ReadFile(files, labs.FormatFile)
 	if err != nil {
-		return taughtLab{}, err
+		return Lab{}, err
 	}
 	declared, err := format.Decode(labs.FormatFile, text)
 	if err != nil {
-		return taughtLab{}, err
+		return Lab{}, err
 	}
-	return taughtLab{
-		exercises: declared.Exercises,
-		version:   o.Version,
-		isProgram: declared.Implement != nil || declared.Design != nil,
+	return Lab{
+		Exercises: declared.Exercises,
+		Version:   o.Version,
+		IsProgram: declared.Implement != nil || declared.Design != nil,
 		file:      func(name string) ([]byte, error) { return fs.ReadFile(files, name) },
 	}, nil
 }
 
-func catalogueLab(ctx context.Context, slug string) taughtLab {
+func catalogueLab(ctx context.Context, slug string) Lab {
 	exercises, unknown := labs.Exercises(slug)
 	open := sync.OnceValues(func() (*labs.Lab, error) {
 		if unknown != nil { // labs.Open would look for a folder with that name
@@ -120,9 +122,9 @@ func catalogueLab(ctx context.Context, slug string) taughtLab {
 		return labs.Open(ctx, slug, labs.Options{Inspect: true})
 	})
 
-	return taughtLab{
-		exercises: exercises,
-		isProgram: strings.HasPrefix(slug, handout.StagesPrefix) || slices.Contains(labs.Briefs(), slug),
+	return Lab{
+		Exercises: exercises,
+		IsProgram: strings.HasPrefix(slug, handout.StagesPrefix) || slices.Contains(labs.Briefs(), slug),
 		file: func(name string) ([]byte, error) {
 			lab, err := open()
 			if err != nil {

@@ -1,4 +1,4 @@
-package class
+package source
 
 import (
 	"cmp"
@@ -16,7 +16,7 @@ import (
 
 // resolve returns a test for the marks in a lab, a LAB/EXERCISE or an assignment. A lab includes its program, and takes
 // precedence over an assignment with its name.
-func (r sourceReader) resolve(ctx context.Context, what string, grades board.Export) (func(board.Mark) bool, error) {
+func (r reader) resolve(ctx context.Context, what string, grades board.Export) (func(board.Mark) bool, error) {
 	lab, id, _ := strings.Cut(what, "/")
 	slugs := []string{lab, handout.StagesPrefix + lab}
 	ids, err := r.exercisesIn(ctx, slugs, grades.Marks)
@@ -50,13 +50,13 @@ func (r sourceReader) resolve(ctx context.Context, what string, grades board.Exp
 }
 
 // exercisesIn returns the IDs of the exercises that some labs have, or that students have tried in them.
-func (r sourceReader) exercisesIn(ctx context.Context, slugs []string, marks []board.Mark) (ids []string, err error) {
+func (r reader) exercisesIn(ctx context.Context, slugs []string, marks []board.Mark) (ids []string, err error) {
 	for _, slug := range slugs {
-		lab, err := r.labs.lab(ctx, slug)
+		lab, err := r.labs.Lab(ctx, slug)
 		if err != nil {
 			return nil, err
 		}
-		for _, ex := range lab.exercises {
+		for _, ex := range lab.Exercises {
 			ids = append(ids, ex.ID)
 		}
 	}
@@ -100,4 +100,4 @@ func tagged(name, tag string) string {
 	return name + " (" + tag + ")"
 }
 
-func (s solution) student() string { return tagged(s.Name, s.tag) }
+func (s Solution) student() string { return tagged(s.Name, s.tag) }

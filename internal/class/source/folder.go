@@ -1,9 +1,8 @@
-package class
+package source
 
 import (
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path"
 	"regexp"
@@ -13,7 +12,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/attempts"
 	"github.com/ddsctl/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
 
@@ -31,20 +29,8 @@ var (
 	device = regexp.MustCompile(`(?i)^(?:con|prn|aux|nul|(?:com|lpt)\pN)(?:\.|$)`)
 )
 
-// requireEmpty returns an error if a folder has files, which may have the instructor's comments. dir may be "".
-func requireEmpty(dir string) error {
-	switch entries, err := os.ReadDir(dir); {
-	case dir == "", errors.Is(err, fs.ErrNotExist):
-	case err != nil:
-		return exit.Usagef("--dir needs a new or empty folder: %w", err)
-	case len(entries) > 0:
-		return exit.Usagef("%s is not empty: name a new or empty folder for --dir", quote.Path(dir))
-	}
-	return nil
-}
-
-// writeSolutions writes each solution to a folder of its own below dir.
-func writeSolutions(con *console.Console, dir string, all []solution, isDiff bool) error {
+// Write writes each solution to a folder of its own below dir.
+func Write(con *console.Console, dir string, all []Solution, isDiff bool) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return fmt.Errorf("create the folder for the source: %w", err)
 	}
@@ -98,12 +84,12 @@ func suffixOf(a attempts.Attempt) string {
 }
 
 // folderOf returns the name of a student's folder. It includes the ID if another student would get the same one.
-func folderOf(s solution, all []solution) string {
-	plain := func(s solution) string {
+func folderOf(s Solution, all []Solution) string {
+	plain := func(s Solution) string {
 		return safeName(strings.ReplaceAll(strings.ToLower(strings.TrimSpace(s.Name+" "+s.tag)), " ", "-"))
 	}
 	name := plain(s)
-	clashes := func(other solution) bool {
+	clashes := func(other Solution) bool {
 		return other.Student != s.Student && class.Fold(plain(other)) == class.Fold(name)
 	}
 	if slices.ContainsFunc(all, clashes) {

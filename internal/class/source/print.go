@@ -1,4 +1,4 @@
-package class
+package source
 
 import (
 	"cmp"
@@ -10,6 +10,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/diff"
 
+	"github.com/ddsctl/ddsctl/internal/class/taught"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -17,7 +18,7 @@ import (
 
 // changesTo returns files whose texts are unified diffs against those that students start with. The text of an
 // unchanged file is "".
-func changesTo(lab taughtLab, files []exercise.SourceFile) []exercise.SourceFile {
+func changesTo(lab taught.Lab, files []exercise.SourceFile) []exercise.SourceFile {
 	files = slices.Clone(files)
 	for i, f := range files {
 		if f.Omitted != "" {
@@ -26,7 +27,7 @@ func changesTo(lab taughtLab, files []exercise.SourceFile) []exercise.SourceFile
 
 		name := oneLine(f.Name)
 		from := "start/" + name
-		start, err := lab.start(f.Name)
+		start, err := lab.Start(f.Name)
 		if err != nil { // the student has added the file
 			from = "/dev/null"
 		}
@@ -36,8 +37,8 @@ func changesTo(lab taughtLab, files []exercise.SourceFile) []exercise.SourceFile
 	return files
 }
 
-// printSolutions prints files as `head` does. If there are several solutions, each heading says whose file it is.
-func printSolutions(con *console.Console, all []solution, isDiff bool) error {
+// Print prints files as `head` does. If there are several solutions, each heading says whose file it is.
+func Print(con *console.Console, all []Solution, isDiff bool) error {
 	var parts []string
 	for _, s := range all {
 		prefix := s.heading() + ": "
@@ -62,7 +63,7 @@ func printSolutions(con *console.Console, all []solution, isDiff bool) error {
 }
 
 // heading says whose attempt a solution is, how it has ended, and when it counts.
-func (s solution) heading() string {
+func (s Solution) heading() string {
 	result := s.attempt.Result()
 	if !s.attempt.Received.IsZero() {
 		result += ", " + s.attempt.Received.Local().Format("2006-01-02 15:04")

@@ -1,37 +1,22 @@
-package class
+package gradebook
 
 import (
-	"context"
-	"fmt"
-	"math"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/assign"
 	"github.com/ddsctl/ddsctl/internal/class/board"
-	"github.com/ddsctl/ddsctl/internal/class/client"
-	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
-func assignmentNamed(all []class.Assignment, name string) (class.Assignment, error) {
-	i := slices.IndexFunc(all, func(a class.Assignment) bool { return a.Name == name })
-	if i < 0 {
-		err := fmt.Errorf("there is no assignment %q", name)
-		return class.Assignment{}, hint.Wrap(err, "`ddsctl class assign` lists them")
+// OnlyAssignment returns the grades for a gradebook, as if the class had only one of its assignments. It reuses the
+// lists of all.
+func OnlyAssignment(all board.Export, overview class.Overview, name string) (board.Export, error) {
+	a, err := assign.Named(overview.Assignments, name)
+	if err != nil {
+		return all, err
 	}
-	return all[i], nil
-}
 
-// onlyAssignment returns the grades for a gradebook, as if the class had only one of its assignments.
-func onlyAssignment(ctx context.Context, c *client.Client, all board.Export, name string) (board.Export, error) {
-	overview, err := c.Overview(ctx)
-	if err != nil {
-		return all, err
-	}
-	a, err := assignmentNamed(overview.Assignments, name)
-	if err != nil {
-		return all, err
-	}
 	out := all
 	out.Worth, out.NotDue, out.Excused = all.Assigned[name], nil, nil
 	out.Labs = slices.DeleteFunc(all.Labs, func(lab string) bool { return out.Worth[lab] == 0 })
@@ -69,7 +54,7 @@ func onlyAssignment(ctx context.Context, c *client.Client, all board.Export, nam
 
 // addUp replaces the totals that a gradebook shows with those of some marks, and returns the part of each lab.
 func addUp(row *board.Row, of board.Export, marks []board.Mark) (parts []board.Part) {
-	plus := func(sum *float64, points float64) { *sum = math.Round((*sum+points)*100) / 100 }
+	plus := func(sum *float64, points float64) { *sum = cents(*sum + points) }
 	row.Points, row.DoubtfulPoints, row.ExtraPoints = 0, 0, 0
 	row.Worth, row.Late = 0, 0
 	row.Labs = []board.Progress{}
