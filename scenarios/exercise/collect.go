@@ -42,6 +42,8 @@ type Options struct {
 	Workloads []workload.Spec
 	// Progress is called with what is happening and the time that is left, one call at a time. It may be nil.
 	Progress func(text string)
+	// Repeating is called with the reason before a measurement is repeated. It may be nil.
+	Repeating func(reason string)
 	// Measured is an earlier measurement for the same question. If it is not nil, Collect only uses the lab to
 	// repeat a measurement that was disturbed, and the lab may be nil.
 	Measured *Sample

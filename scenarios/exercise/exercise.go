@@ -20,8 +20,6 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -30,17 +28,13 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/history/drive"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
+	"github.com/ddsctl/ddsctl/scenarios/step"
 )
 
 // Lab is the part of a running lab that an exercise uses.
 type Lab interface {
+	step.Lab
 	Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error]
-	Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, error)
-	Heal(ctx context.Context, ids ...string) error
-	HealAll(ctx context.Context) error
-	SetTraffic(ctx context.Context, name string, change workload.Change) error
-	RestoreTraffic(ctx context.Context) error
-	Run(ctx context.Context, node string, command []string, user string, output io.Writer) (int, error)
 	RecordHistory(ctx context.Context, spec drive.Spec, w io.Writer) error
 }
 

@@ -22,10 +22,13 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/history/drive"
+	"github.com/ddsctl/ddsctl/scenarios/step"
 )
 
 // sandbox is a lab in memory. A third of its requests fail while a fault is active.
 type sandbox struct {
+	step.NoSender
+
 	faults []telemetry.Fault
 	blunt  bool
 	keys   int // output of a command
@@ -92,6 +95,10 @@ func (s *sandbox) Heal(context.Context, ...string) error {
 	s.faults, s.said = nil, append(s.said, "heal")
 	return nil
 }
+func (s *sandbox) Faults(context.Context) ([]telemetry.Fault, error) { return s.standing(), nil }
+
+func (*sandbox) Scale(context.Context, map[string]int) error { return errors.ErrUnsupported }
+
 func (s *sandbox) HealAll(ctx context.Context) error { return s.Heal(ctx) }
 func (s *sandbox) SetTraffic(_ context.Context, _ string, c workload.Change) error {
 	s.said = append(s.said, fmt.Sprintf("rate %g", *c.Rate))

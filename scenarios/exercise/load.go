@@ -49,15 +49,12 @@ func outcomeOf(c Check, s Sample) hostload.Outcome {
 	return hostload.Failed // or it is unknown for a reason that another try does not remove
 }
 
-// announcer is a Lab that tells the learner of each repetition. Otherwise only Options.Progress does.
-type announcer interface{ Announce(again string) }
-
 // settled takes samples by the rule of hostload.Settle, and returns the one that counts.
 func (c *collector) settled(ctx context.Context, take func() Sample, grade func(Sample) Check) Sample {
 	sample, outcome, _ := hostload.Settle(func(again string) (Sample, hostload.Outcome, error) {
 		c.say.repeats(again)
-		if lab, ok := c.lab.(announcer); ok && again != "" {
-			lab.Announce(again)
+		if c.options.Repeating != nil && again != "" {
+			c.options.Repeating(again)
 		}
 		s := take()
 		return s, outcomeOf(grade(s), s), ctx.Err() // the caller reports the end of ctx

@@ -3,33 +3,27 @@ package exercise
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"io"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
 
-// explorable adapts a Lab for package explore.
+// explorable is a Lab as a check explores it: it neither reads the nodes' logs into the evidence, nor repairs the lab.
 type explorable struct{ Lab }
 
-// Faults returns the active faults. If the lab cannot list them, they are those of the next Snapshot. The first Snapshots of
-// a stream may not contain any yet.
-func (l explorable) Faults(ctx context.Context) ([]telemetry.Fault, error) {
-	if lab, ok := l.Lab.(interface {
-		Faults(ctx context.Context) ([]telemetry.Fault, error)
-	}); ok {
-		return lab.Faults(ctx)
-	}
-	for s, err := range l.Snapshots(ctx) {
-		return s.Faults, err
-	}
-	return nil, context.Cause(ctx)
+func (explorable) Logs(context.Context, string, engine.LogSpec, io.Writer, io.Writer) error {
+	return errors.ErrUnsupported
 }
+
+func (explorable) StartNode(context.Context, string) error { return errors.ErrUnsupported }
 
 // survive tries one fault after another.
 func (c *collector) survive(ctx context.Context, s format.Survive, sample *Sample) {

@@ -1,13 +1,11 @@
 package exercise
 
 import (
-	"context"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 )
@@ -35,17 +33,4 @@ func TestTheWorstFaultDecidesWhetherALabSurvives(t *testing.T) {
 		require.Equal(t, c.measured, check.Measured)
 		require.Equal(t, c.verdict == expect.Holds, check.Points == 2)
 	}
-}
-
-// listing is a lab that lists its faults, although its next Snapshot does not contain any.
-type listing struct{ Lab }
-
-func (listing) Faults(context.Context) ([]telemetry.Fault, error) {
-	return []telemetry.Fault{{ID: "1", Verified: "yes"}}, nil
-}
-
-func TestTheLabItselfKnowsWhetherAFaultIsEffective(t *testing.T) {
-	faults, err := explorable{listing{}}.Faults(t.Context())
-	require.NoError(t, err)
-	require.Equal(t, "yes", faults[0].Verified)
 }

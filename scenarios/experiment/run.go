@@ -46,10 +46,17 @@ type Order struct {
 	Commands context.Context
 }
 
+// Lab is the running lab in which trials take place.
+type Lab interface {
+	step.Lab
+	sample.Lab
+}
+
 // Run runs a trial, and calls report whenever it has made progress. If it cannot measure, the trial's Problem says why.
 // The error is that of ctx.
-func Run(ctx context.Context, lab step.Lab, seen *observe.Buffer, o Order, report func(Trial)) (Trial, error) {
-	r := &run{Experiment: o.Experiment, trial: o.Trial, report: report, steps: step.Runner{Lab: lab, Seen: seen}}
+func Run(ctx context.Context, lab Lab, seen *observe.Buffer, o Order, report func(Trial)) (Trial, error) {
+	r := &run{Experiment: o.Experiment, trial: o.Trial, report: report, lab: lab}
+	r.steps = step.Runner{Lab: lab, Seen: seen}
 	r.commands = o.Commands
 	if !r.Lasts {
 		r.steps.Expiry = func() time.Duration { return backstop }
@@ -77,8 +84,8 @@ func Run(ctx context.Context, lab step.Lab, seen *observe.Buffer, o Order, repor
 }
 
 // Reset ends the failure of an experiment, and brings the lab into the state in which its trials begin.
-func Reset(ctx context.Context, lab step.Lab, seen *observe.Buffer, e format.Experiment) error {
-	r := &run{Experiment: e, steps: step.Runner{Lab: lab, Seen: seen}}
+func Reset(ctx context.Context, lab Lab, seen *observe.Buffer, e format.Experiment) error {
+	r := &run{Experiment: e, lab: lab, steps: step.Runner{Lab: lab, Seen: seen}}
 	return r.reset(ctx)
 }
 
@@ -86,6 +93,7 @@ func Reset(ctx context.Context, lab step.Lab, seen *observe.Buffer, e format.Exp
 type run struct {
 	format.Experiment
 
+	lab      Lab
 	steps    step.Runner
 	report   func(Trial)
 	commands context.Context // it can be nil
@@ -201,12 +209,7 @@ func (r *run) resume(ctx context.Context) error {
 
 // readResponses adds a sample of responses to the trial.
 func (r *run) readResponses(ctx context.Context) {
-	lab, canRead := r.steps.Lab.(sample.Lab)
-	if !canRead {
-		return
-	}
-
-	read := sampling.Take(ctx, lab)
+	read := sampling.Take(ctx, r.lab)
 	r.update(func(t *Trial) {
 		replies := map[string][]response.Reply{}
 		maps.Copy(replies, t.Replies)

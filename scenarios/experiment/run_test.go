@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"iter"
@@ -20,12 +21,16 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
+	"github.com/ddsctl/ddsctl/scenarios/step"
+	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
 
 const usualRate, interval = 100.0, 500 * time.Millisecond
 
 // shop is a lab in which half of the requests fail while it has a fault, unless it is fixed.
 type shop struct {
+	step.NoSender
+
 	mu       sync.Mutex
 	fixed    bool
 	rate     float64
@@ -91,6 +96,10 @@ func (s *shop) Heal(_ context.Context, ids ...string) error {
 	})
 	return nil
 }
+
+func (*shop) Faults(context.Context) ([]telemetry.Fault, error) { return nil, errors.ErrUnsupported }
+func (*shop) Scale(context.Context, map[string]int) error       { return errors.ErrUnsupported }
+func (*shop) Traffic(context.Context) (*client.Client, error)   { return nil, errors.ErrUnsupported }
 
 func (s *shop) HealAll(context.Context) error {
 	s.change(func() { s.faults = nil })

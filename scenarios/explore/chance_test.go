@@ -23,6 +23,8 @@ type service struct {
 
 // random is a simulated lab with Poisson arrivals.
 type random struct {
+	programless
+
 	rate            float64
 	healthy, faulty service
 	numbers         *rand.Rand

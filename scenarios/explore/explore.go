@@ -10,6 +10,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"iter"
 	"time"
 
@@ -17,8 +18,10 @@ import (
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/egress"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
 	"github.com/ddsctl/ddsctl/scenarios/judge/invariant"
@@ -26,13 +29,17 @@ import (
 )
 
 // Lab is the part of a lab that is needed. *live.Lab implements it for running labs, and *simulate.Lab for simulated ones,
-// whose method Now returns the simulated time. If a Lab has the methods Logs, Run and StartNode of *live.Lab, Run uses them for
-// log lines, for the commands of invariants, and to start nodes that have exited.
+// whose method Now returns the simulated time.
 type Lab interface {
 	Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error]
 	Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, error)
 	Faults(ctx context.Context) ([]telemetry.Fault, error)
 	Heal(ctx context.Context, ids ...string) error
+	check.Nodes
+	// Logs writes the log of a node. A lab without logs returns an errors.ErrUnsupported.
+	Logs(ctx context.Context, node string, spec engine.LogSpec, stdout, stderr io.Writer) error
+	// StartNode starts a node that has exited. After an errors.ErrUnsupported, the node is restarted like the others.
+	StartNode(ctx context.Context, node string) error
 }
 
 // Options configure Run. Zero values mean the defaults.
@@ -157,7 +164,7 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 	defer w.Close()
 
 	r := Result{Start: w.Now(), Baseline: []Figures{}, Outcomes: []Outcome{}, Findings: []Finding{}, Untried: []Trial{}}
-	if _, simulated := lab.(simulation); simulated {
+	if w.Simulated() {
 		o.Once = true
 	}
 	o.Progress(Event{Index: -1, Total: len(trials)})

@@ -3,6 +3,8 @@ package explore
 import (
 	"bytes"
 	"context"
+	"errors"
+	"io"
 	"iter"
 	"os"
 	"path/filepath"
@@ -26,6 +28,8 @@ import (
 
 // shop is a simulated lab: a proxy in front of three shards, and a recommender that is optional.
 type shop struct {
+	programless
+
 	mu     sync.Mutex // Run reads snapshots while it injects and heals
 	active map[string]telemetry.Fault
 	number int
@@ -340,3 +344,16 @@ func TestThePageShowsTextAsText(t *testing.T) {
 	require.Contains(t, b.String(), `<td class="errors">30 %</td>`)
 	require.NotContains(t, b.String(), "<script>")
 }
+
+// programless is the part of a lab whose nodes have no programs.
+type programless struct{}
+
+func (programless) Run(context.Context, string, []string, string, io.Writer) (int, error) {
+	return 0, errors.New("this lab cannot run commands")
+}
+
+func (programless) Logs(context.Context, string, engine.LogSpec, io.Writer, io.Writer) error {
+	return errors.ErrUnsupported
+}
+
+func (programless) StartNode(context.Context, string) error { return errors.ErrUnsupported }

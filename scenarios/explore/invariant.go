@@ -4,14 +4,12 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 	"github.com/ddsctl/ddsctl/scenarios/judge/invariant"
 )
 
 // invariants returns the lab for measuring its invariants.
 func (e *explorer) invariants() invariant.Lab {
-	nodes, _ := e.lab.(check.Nodes)
-	return invariant.Lab{Seen: e.watcher, Nodes: nodes, DefaultWithin: e.options.Recovery}
+	return invariant.Lab{Seen: e.watcher, Nodes: e.lab, DefaultWithin: e.options.Recovery}
 }
 
 // requireInvariants returns an error unless all invariants can be measured, and notes those that are broken.

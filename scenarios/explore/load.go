@@ -46,7 +46,7 @@ func loadsIn(s telemetry.Snapshot) loads {
 // restLoads returns the loads of the healthy lab. A simulation counts requests only at its nodes, so a link gets the
 // load of the node that it leads to.
 func (e *explorer) restLoads() loads {
-	if _, simulated := e.lab.(simulation); !simulated {
+	if !e.watcher.Simulated() {
 		return loadsOf(e.use.requests)
 	}
 

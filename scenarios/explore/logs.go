@@ -3,7 +3,6 @@ package explore
 import (
 	"cmp"
 	"context"
-	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,11 +12,6 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/crashlog"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
-
-// logged is a Lab whose nodes have logs.
-type logged interface {
-	Logs(ctx context.Context, node string, spec engine.LogSpec, stdout, stderr io.Writer) error
-}
 
 // Limits for logs.
 const (
@@ -53,14 +47,10 @@ func (w *lineWriter) Write(b []byte) (int, error) {
 
 // logOf returns a node's last lines since a time. Logs only illustrate a weak point, so an error just means fewer lines.
 func (e *explorer) logOf(ctx context.Context, node string, since time.Time) []string {
-	lab, ok := e.lab.(logged)
-	if !ok {
-		return nil
-	}
 	ctx, cancel := context.WithTimeout(ctx, logTimeout)
 	defer cancel()
 	var stdout, stderr lineWriter
-	_ = lab.Logs(ctx, node, engine.LogSpec{Tail: logTail, Since: since}, &stdout, &stderr)
+	_ = e.lab.Logs(ctx, node, engine.LogSpec{Tail: logTail, Since: since}, &stdout, &stderr)
 	return append(stdout.lines, stderr.lines...)
 }
 

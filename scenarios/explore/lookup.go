@@ -17,9 +17,8 @@ const lookupTimeout = 2 * time.Second
 // passes the name of a dead node on to the machine's name server. If that is silent, callers wait before they can use
 // their fallbacks, and no link shows it. A node without getent proves nothing.
 func (e *explorer) slowLookup(ctx context.Context, t Trial) string {
-	nodes, runs := e.lab.(check.Nodes)
 	killed, _ := nodeOf(e.healthy, t.Target)
-	if !runs || t.Kind != "kill" {
+	if t.Kind != "kill" {
 		return ""
 	}
 	for _, l := range e.use.links() {
@@ -29,7 +28,7 @@ func (e *explorer) slowLookup(ctx context.Context, t Trial) string {
 		}
 		getent := []string{"getent", "ahostsv4", killed.Service}
 		lookup := format.Command{Node: l.from, Run: getent, Timeout: workload.Duration(lookupTimeout)}
-		if errors.Is(check.Run(ctx, nodes, lookup).Err, context.DeadlineExceeded) {
+		if errors.Is(check.Run(ctx, e.lab, lookup).Err, context.DeadlineExceeded) {
 			return l.from
 		}
 		break // all callers have the same name server

@@ -16,11 +16,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/step"
 )
 
-// starter is a Lab that can start a node that has exited.
-type starter interface {
-	StartNode(ctx context.Context, node string) error
-}
-
 // needs returns the nodes that each node needs in order to start: those of depends_on, and those that it calls, unless that
 // contradicts the order so far.
 func (e *explorer) needs() map[string][]string {
@@ -180,16 +175,18 @@ func (e *explorer) inWaves(ctx context.Context, waves [][]string, start func(con
 }
 
 func (e *explorer) restartTogether(ctx context.Context, nodes []string) error {
-	running := nodes
-	if lab, canStart := e.lab.(starter); canStart {
-		var exited []string
-		running, exited = byExit(e.watcher.Last(), nodes)
-		for _, name := range exited {
-			if err := lab.StartNode(ctx, name); err != nil {
-				return err
-			}
+	running, exited := byExit(e.watcher.Last(), nodes)
+	for _, name := range exited {
+		err := e.lab.StartNode(ctx, name)
+		if errors.Is(err, errors.ErrUnsupported) {
+			running = nodes
+			break
+		}
+		if err != nil {
+			return err
 		}
 	}
+
 	if len(running) == 0 {
 		return nil
 	}

@@ -19,6 +19,8 @@ import (
 // cluster has three members, each with clients of its own. If the leader dies, the next member leads, and a fifth of the
 // other members' requests fails.
 type cluster struct {
+	programless
+
 	mu     sync.Mutex
 	leader int
 	dead   int // 0 means none

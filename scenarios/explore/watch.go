@@ -10,9 +10,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 )
 
-// simulation is a lab whose time only passes while its Snapshots are read.
-type simulation interface{ Now() time.Time }
-
 // Figures are what the users of one workload notice in a period. Latencies are in seconds.
 type Figures struct {
 	Workload  string  `json:"workload"`

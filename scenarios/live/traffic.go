@@ -56,6 +56,9 @@ func (l *Lab) SetTraffic(ctx context.Context, name string, change workload.Chang
 	return err
 }
 
+// CanSend implements step.Sender: a running lab has single requests.
+func (*Lab) CanSend() bool { return true }
+
 // SendNext acts as one more user of a workload that is running or paused: it sends one operation of the mix, counted
 // from 1, or all steps. failure is why the user's request failed, or "" if it succeeded.
 func (l *Lab) SendNext(ctx context.Context, name string, operation int) (failure string, err error) {

@@ -18,7 +18,6 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/history/drive"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
@@ -29,35 +28,14 @@ import (
 
 // Lab is the part of a running lab that a scenario uses.
 type Lab interface {
+	step.Lab
 	// Snapshots yields Snapshots until ctx ends or the lab is permanently lost.
 	Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error]
-	Faults
-	Traffic
-	// Run runs a command in a node and returns its exit code.
-	Run(ctx context.Context, node string, command []string, user string, output io.Writer) (int, error)
-	// Scale changes the number of nodes of services, and waits until they are ready.
-	Scale(ctx context.Context, counts map[string]int) error
+	StartTraffic(ctx context.Context, specs ...workload.Spec) error
+	StopTraffic(ctx context.Context) error
 	// RecordHistory lets clients in the lab use it, and writes their history to w. It returns after the history's
 	// duration.
 	RecordHistory(ctx context.Context, spec drive.Spec, w io.Writer) error
-}
-
-// Faults injects and heals faults.
-type Faults interface {
-	Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, error)
-	// Heal heals the faults with these IDs. Faults that are no longer active cause no error.
-	Heal(ctx context.Context, ids ...string) error
-	HealAll(ctx context.Context) error
-}
-
-// Traffic changes a lab's traffic.
-type Traffic interface {
-	StartTraffic(ctx context.Context, specs ...workload.Spec) error
-	StopTraffic(ctx context.Context) error
-	// SetTraffic changes a workload, or all of them if the name is empty.
-	SetTraffic(ctx context.Context, name string, change workload.Change) error
-	// RestoreTraffic restores the lab's own traffic to what it was when the lab started.
-	RestoreTraffic(ctx context.Context) error
 }
 
 // Options configure a run.

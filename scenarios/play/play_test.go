@@ -23,10 +23,13 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/history/drive"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/script"
+	"github.com/ddsctl/ddsctl/scenarios/step"
 )
 
 // sandbox is a lab in memory. A third of its requests fail while a fault is active.
 type sandbox struct {
+	step.NoSender
+
 	mu     sync.Mutex
 	rate   float64
 	faults []telemetry.Fault
@@ -129,6 +132,8 @@ func (s *sandbox) Heal(ctx context.Context, ids ...string) error {
 	s.faults = left
 	return nil
 }
+
+func (*sandbox) Faults(context.Context) ([]telemetry.Fault, error) { return nil, errors.ErrUnsupported }
 
 func (s *sandbox) HealAll(ctx context.Context) error {
 	s.mu.Lock()

@@ -2,12 +2,15 @@ package simulate
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"io"
 	"iter"
 	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/script"
@@ -65,13 +68,20 @@ func (l *Lab) Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, e
 }
 
 // Faults returns the active faults.
-func (l *Lab) Faults(context.Context) ([]telemetry.Fault, error) {
-	var all []telemetry.Fault
-	for _, f := range l.player.standing {
-		all = append(all, f.Fault)
-	}
-	return all, nil
-}
+func (l *Lab) Faults(ctx context.Context) ([]telemetry.Fault, error) { return l.player.Faults(ctx) }
 
 // Heal ends faults. Those that have ended already are ignored.
 func (l *Lab) Heal(ctx context.Context, ids ...string) error { return l.player.Heal(ctx, ids...) }
+
+// Run returns an error, because simulated nodes have no programs.
+func (*Lab) Run(context.Context, string, []string, string, io.Writer) (int, error) {
+	return 0, errors.New("this lab cannot run commands")
+}
+
+// Logs returns an errors.ErrUnsupported.
+func (*Lab) Logs(context.Context, string, engine.LogSpec, io.Writer, io.Writer) error {
+	return errNotSimulated
+}
+
+// StartNode returns an errors.ErrUnsupported. The fault restart also starts a simulated node.
+func (*Lab) StartNode(context.Context, string) error { return errNotSimulated }

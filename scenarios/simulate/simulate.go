@@ -88,6 +88,8 @@ func newPlayer(lab *labs.Lab, m *model.Model, s *script.Scenario, seed uint64, s
 
 // player is a run in progress. All its times are since the start of the simulation.
 type player struct {
+	step.NoSender
+
 	lab    *labs.Lab
 	script *script.Scenario
 	seed   uint64

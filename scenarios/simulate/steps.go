@@ -53,6 +53,15 @@ func (p *player) Inject(_ context.Context, spec fault.Spec) (faults []telemetry.
 	return faults, err
 }
 
+// Faults implements step.Lab.
+func (p *player) Faults(context.Context) ([]telemetry.Fault, error) {
+	var all []telemetry.Fault
+	for _, f := range p.standing {
+		all = append(all, f.Fault)
+	}
+	return all, nil
+}
+
 // Heal implements step.Lab.
 func (p *player) Heal(_ context.Context, ids ...string) error {
 	for _, id := range ids {

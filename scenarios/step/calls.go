@@ -24,13 +24,25 @@ const hitPause = 20 * time.Millisecond
 // AwaitSuccess is the value of await that waits like format.AwaitResponse, and fails if a request has failed.
 const AwaitSuccess = "success"
 
-// Calls is what a Lab needs for the steps send and await.
-type Calls interface {
+// Sender is the part of a Lab that sends single requests.
+type Sender interface {
+	// CanSend reports whether the lab has single requests. A simulation has none. A step asks first, because it does
+	// not wait for the result of SendNext.
+	CanSend() bool
 	// SendNext acts as one user of a workload. failure is why the user's request failed, or "".
 	SendNext(ctx context.Context, workload string, operation int) (failure string, err error)
-	// Faults returns the active faults, with the number of requests that they have hit.
-	Faults(ctx context.Context) ([]telemetry.Fault, error)
 }
+
+// NoSender is the Sender of a lab without single requests.
+type NoSender struct{}
+
+// CanSend returns false.
+func (NoSender) CanSend() bool { return false }
+
+// SendNext returns an errors.ErrUnsupported.
+func (NoSender) SendNext(context.Context, string, int) (string, error) { return "", errCannotSend }
+
+var errCannotSend = fmt.Errorf("this lab has no single requests: %w", errors.ErrUnsupported)
 
 // ErrRefused means that a fault on requests is impossible on its link, so that trying again does not help.
 var ErrRefused = errors.New("the fault is impossible")
@@ -122,21 +134,13 @@ func (u *user) ended() bool {
 	}
 }
 
-func (r *Runner) callsOfLab() (Calls, error) {
-	if lab, ok := r.Lab.(Calls); ok {
-		return lab, nil
-	}
-	return nil, fmt.Errorf("this lab has no single requests: %w", errors.ErrUnsupported)
-}
-
 // send starts the request of a user. Undo or a step with await waits for its end.
 func (r *Runner) send(ctx context.Context, s format.Send) error {
-	lab, err := r.callsOfLab()
-	if err != nil {
-		return err
+	if !r.Lab.CanSend() {
+		return errCannotSend
 	}
 	if s.Prepare > 0 {
-		return r.prepare(ctx, lab, s)
+		return r.prepare(ctx, s)
 	}
 	repeats := r.Latest != nil && (r.Latest.Failed() || r.RepeatsSuccess)
 	if s.Again && (r.Latest == nil || (repeats && r.Latest.User == 0)) {
@@ -161,7 +165,7 @@ func (r *Runner) send(ctx context.Context, s format.Send) error {
 	go func() {
 		defer close(u.done)
 		defer cancel()
-		failure, err := lab.SendNext(response.WithProbe(ctx, probe), s.Workload, max(s.Operation, 1))
+		failure, err := r.Lab.SendNext(response.WithProbe(ctx, probe), s.Workload, max(s.Operation, 1))
 		switch {
 		case err != nil:
 			u.err = check.Unmeasured(fmt.Errorf("send: %w", err))
@@ -175,14 +179,14 @@ func (r *Runner) send(ctx context.Context, s format.Send) error {
 }
 
 // prepare lets users send the steps that only prepare, one after another. They replace those who were still waiting.
-func (r *Runner) prepare(ctx context.Context, lab Calls, s format.Send) error {
+func (r *Runner) prepare(ctx context.Context, s format.Send) error {
 	if r.calls.prepared == nil {
 		r.calls.prepared = map[string][]uint64{}
 	}
 	r.calls.prepared[s.Workload] = nil
 	for range s.Prepare {
 		probe := &response.Probe{Timeout: s.Timeout.Std(), Prepare: true, User: rand.Uint64()}
-		failure, err := lab.SendNext(response.WithProbe(ctx, probe), s.Workload, 1)
+		failure, err := r.Lab.SendNext(response.WithProbe(ctx, probe), s.Workload, 1)
 		if err != nil {
 			return check.Unmeasured(fmt.Errorf("send: %w", err))
 		}
@@ -242,16 +246,16 @@ func (r *Runner) awaitResponses(ctx context.Context, timeout time.Duration) (rep
 
 // awaitHit waits until the latest fault on requests has hit a request, or holds one.
 func (r *Runner) awaitHit(ctx context.Context, held bool, timeout time.Duration) error {
-	lab, err := r.callsOfLab()
-	if err != nil {
-		return err
+	if !r.Lab.CanSend() {
+		return errCannotSend
 	}
 	if len(r.calls.latest) == 0 {
 		return errors.New("no fault on requests is active: inject one first")
 	}
 	var hit bool
+	var err error
 	late := r.Seen.Repeat(ctx, r.Seen.Now().Add(timeout), hitPause, func() bool {
-		hit, err = r.look(ctx, lab, held)
+		hit, err = r.look(ctx, held)
 		return hit || err != nil
 	})
 	switch {
@@ -264,8 +268,8 @@ func (r *Runner) awaitHit(ctx context.Context, held bool, timeout time.Duration)
 }
 
 // look reports whether the latest fault on requests has hit a request, or holds one, and notes its caller.
-func (r *Runner) look(ctx context.Context, lab Calls, held bool) (bool, error) {
-	faults, err := lab.Faults(ctx)
+func (r *Runner) look(ctx context.Context, held bool) (bool, error) {
+	faults, err := r.Lab.Faults(ctx)
 	if err != nil {
 		return false, err
 	}

@@ -89,6 +89,8 @@ func (l *fakeLab) Scale(ctx context.Context, counts map[string]int) error {
 	return l.change(ctx, "scale", fmt.Sprint(counts))
 }
 
+func (*fakeLab) CanSend() bool { return true }
+
 func (l *fakeLab) SendNext(ctx context.Context, name string, operation int) (string, error) {
 	if err := l.change(ctx, "send", name, fmt.Sprint(operation)); err != nil {
 		return "", err

@@ -48,17 +48,19 @@ func Of(s format.Step) Step {
 	return step
 }
 
-// Lab is what steps change. For steps with scale, it also needs a method Scale; for send and await, those
-// of Calls.
+// Lab is what steps change. A method returns an errors.ErrUnsupported if the lab cannot do it.
 type Lab interface {
 	check.Nodes
 	Injector
+	Sender
+	// Faults returns the active faults, with the number of requests that they have hit.
+	Faults(ctx context.Context) ([]telemetry.Fault, error)
 	HealAll(ctx context.Context) error
+	// SetTraffic changes a workload, or all of them if the name is empty.
 	SetTraffic(ctx context.Context, name string, change workload.Change) error
+	// RestoreTraffic restores the lab's own traffic to what it was when the lab started.
 	RestoreTraffic(ctx context.Context) error
-}
-
-type scaler interface {
+	// Scale changes the number of nodes of services, and waits until they are ready.
 	Scale(ctx context.Context, counts map[string]int) error
 }
 
@@ -123,10 +125,7 @@ func (r *Runner) Do(ctx context.Context, s Step) Outcome {
 		r.TrafficChanged = true
 		err = r.Lab.SetTraffic(ctx, s.Traffic.Workload, s.Traffic.Change())
 	case s.Scale != nil:
-		err = errors.ErrUnsupported
-		if lab, ok := r.Lab.(scaler); ok {
-			err = lab.Scale(ctx, s.Scale)
-		}
+		err = r.Lab.Scale(ctx, s.Scale)
 	case s.Until != "":
 		err = check.Until(ctx, r.Seen, s.Until, r.Seen.Now().Add(cmp.Or(s.Within.Std(), UntilTimeout)), nil)
 	default:

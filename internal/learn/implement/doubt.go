@@ -70,15 +70,6 @@ func (o outcome) Outcome() hostload.Outcome {
 	return o.weight
 }
 
-// announcing is a lab that tells the learner if a check is repeated.
-type announcing struct {
-	recordedLab
-	say func(again string)
-}
-
-// Announce is called by exercise.Collect.
-func (a announcing) Announce(again string) { a.say(again) }
-
 // sayAgain announces a repetition. again is "" in the first try.
 func (t *tester) sayAgain(again string) {
 	if again != "" {

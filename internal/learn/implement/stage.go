@@ -182,10 +182,10 @@ func (t *tester) check(
 	ctx context.Context, stage format.Exercise,
 ) (evidence exercise.Evidence, result outcome, err error) {
 	var samples []exercise.Sample
-	lab := announcing{t.lab, t.sayAgain}
+	options := exercise.Options{Slug: t.pattern.Slug, Repeating: t.sayAgain}
 	for _, check := range stage.Checks() {
 		single := format.Exercise{ID: stage.ID, Do: &format.Do{Checks: []format.Check{check}}}
-		evidence, err = exercise.Collect(ctx, lab, single, "", exercise.Options{Slug: t.pattern.Slug})
+		evidence, err = exercise.Collect(ctx, t.lab, single, "", options)
 		if err != nil {
 			return evidence, result, err
 		}

@@ -13,8 +13,8 @@ import (
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
+	"github.com/ddsctl/ddsctl/scenarios/experiment"
 )
 
 // Runner finds and changes the running labs.
@@ -37,7 +37,7 @@ type Runner interface {
 // LiveLab is a handle on a running lab.
 type LiveLab interface {
 	exercise.Lab
-	Faults(ctx context.Context) ([]telemetry.Fault, error)
+	experiment.Lab
 	Logs(ctx context.Context, node string, spec engine.LogSpec, stdout, stderr io.Writer) error
 	Close() error
 }

@@ -82,14 +82,9 @@ func (s *sideCopy) withPlayer(ctx context.Context, tell func(string), play func(
 ) {
 	bench := trials.On(trials.Connect(s.ws), s.up.Lab.Name, nil)
 	err = bench(ctx, func(subject trials.Subject) (err error) {
-		lab, canSend := subject.Lab.(rounds.Lab)
-		if !canSend {
-			return fmt.Errorf("the copy of %s cannot send requests", s.label)
-		}
-
 		seen := observe.Watch(ctx, subject.Source, observe.Options{})
 		defer seen.Close()
-		r, err = play(rounds.Player{Plan: s.Plan, Lab: lab, Seen: seen, Tell: tell})
+		r, err = play(rounds.Player{Plan: s.Plan, Lab: subject.Lab, Seen: seen, Tell: tell})
 		return err
 	})
 	return r, err

@@ -24,7 +24,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
-	"github.com/ddsctl/ddsctl/scenarios/step"
 )
 
 // Bench runs trials on whichever design a lab has at the time. It opens the lab for as long as use runs.
@@ -32,7 +31,7 @@ type Bench func(ctx context.Context, use func(Subject) error) error
 
 // Subject is a lab that has been opened for a trial.
 type Subject struct {
-	Lab        step.Lab
+	Lab        experiment.Lab
 	Source     observe.Source
 	State      engine.State
 	Definition *labs.Lab // nil if its files cannot be read

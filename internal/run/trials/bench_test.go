@@ -20,12 +20,12 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
-	"github.com/ddsctl/ddsctl/scenarios/step"
+	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
 
 // countedLab is a lab whose command `break` takes five seconds. Use it in a synctest bubble.
 type countedLab struct {
-	step.Lab // nil: a call of any other method is a mistake
+	experiment.Lab // nil: a call of any other method is a mistake
 
 	busyTrials int32 // how many trials find the machine busy
 	broken     atomic.Int32
@@ -34,6 +34,10 @@ type countedLab struct {
 
 func (*countedLab) HealAll(context.Context) error        { return nil }
 func (*countedLab) RestoreTraffic(context.Context) error { return nil }
+
+func (*countedLab) Traffic(context.Context) (*client.Client, error) {
+	return nil, errors.ErrUnsupported
+}
 
 func (l *countedLab) Run(ctx context.Context, _ string, command []string, _ string, out io.Writer) (int, error) {
 	if command[0] == "break" {

@@ -12,7 +12,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
-	"github.com/ddsctl/ddsctl/scenarios/step"
 )
 
 const (
@@ -25,17 +24,11 @@ const (
 // serving is the step that waits until a project has started, even if it has no healthchecks.
 var serving = format.Step{Until: "errors < 50% for 2s", Within: workload.Duration(time.Minute)}
 
-// Lab is the running copy of one side.
-type Lab interface {
-	step.Lab
-	sender
-}
-
 // Player plays the rounds of one side.
 type Player struct {
 	Plan
 
-	Lab  Lab
+	Lab  experiment.Lab // the running copy of the side
 	Seen *observe.Buffer
 	// Tell gets a few words on what is going on. It is called from several goroutines.
 	Tell func(string)

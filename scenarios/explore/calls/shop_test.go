@@ -394,6 +394,7 @@ func (s *shop) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, erro
 	return s.Tap(ctx, telemetry.Tap{})
 }
 
+func (*shop) CanSend() bool                                        { return true }
 func (*shop) HealAll(context.Context) error                        { return nil }
 func (*shop) RestoreTraffic(context.Context) error                 { return nil }
 func (*shop) StopTraffic(context.Context) error                    { return nil }

@@ -28,7 +28,6 @@ import (
 // Lab is the part of a running lab that a sweep uses. *live.Lab implements it.
 type Lab interface {
 	step.Lab
-	step.Calls
 	StartNode(ctx context.Context, node string) error
 	Tap(ctx context.Context, tap telemetry.Tap) iter.Seq2[telemetry.Snapshot, error]
 }

@@ -45,12 +45,17 @@ func (b *Buffer) Await(ctx context.Context, from, deadline time.Time, done func(
 	}
 }
 
+// Simulated reports whether the lab's time only passes while the Buffer waits.
+func (b *Buffer) Simulated() bool {
+	_, simulated := b.Clock.(pulled)
+	return simulated
+}
+
 // SleepUntil waits until a time. It returns the cause of ctx if that ends first, or an ErrLost if the time of a
 // simulation has stopped.
 func (b *Buffer) SleepUntil(ctx context.Context, at time.Time) error {
-	_, simulated := b.Clock.(pulled)
 	for ctx.Err() == nil && b.Now().Before(at) {
-		if err := b.Err(); err != nil && simulated {
+		if err := b.Err(); err != nil && b.Simulated() {
 			return err
 		}
 		b.Wait(ctx, at, nil)

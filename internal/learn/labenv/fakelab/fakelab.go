@@ -4,6 +4,7 @@ package fakelab
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"iter"
@@ -29,6 +30,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
+	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
 
 // Lab is a labenv.Runner with one running lab, and also the handle on that lab. Use it in a synctest bubble.
@@ -150,6 +152,9 @@ func (f *Lab) Close() error { return nil }
 
 // RestoreTraffic does nothing.
 func (f *Lab) RestoreTraffic(context.Context) error { return nil }
+
+// Traffic returns an error, because the lab has no traffic client.
+func (f *Lab) Traffic(context.Context) (*client.Client, error) { return nil, errors.ErrUnsupported }
 
 // Faults returns ActiveFaults.
 func (f *Lab) Faults(context.Context) ([]telemetry.Fault, error) { return f.ActiveFaults, nil }

@@ -38,9 +38,14 @@ type steadyLab struct {
 	hangs  bool
 }
 
+func (steadyLab) StartNode(context.Context, string) error           { return nil }
 func (steadyLab) HealAll(context.Context) error                     { return nil }
 func (steadyLab) RestoreTraffic(context.Context) error              { return nil }
 func (steadyLab) Faults(context.Context) ([]telemetry.Fault, error) { return nil, nil }
+
+func (steadyLab) Logs(context.Context, string, engine.LogSpec, io.Writer, io.Writer) error {
+	return nil
+}
 
 func (l steadyLab) Run(ctx context.Context, _ string, _ []string, _ string, output io.Writer) (int, error) {
 	if l.hangs {
