@@ -11,13 +11,19 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
-// Copier is implemented by Tasks that keep the learner's copy of the lab. Their Attempt applies it before the checks.
+// Copier is the part of Tasks that keeps the learner's copy of the lab. Attempt applies it before the checks.
 type Copier interface {
 	// Copy returns the copy for a task with files, and makes it if there is none. It watches the files until ctx ends.
 	// It returns nil if the learner has to make and apply the copy.
 	Copy(ctx context.Context, ex format.Exercise) *Copy
 	// Apply makes the lab run the copy, and shows the result.
 	Apply(ctx context.Context, ex format.Exercise) error
+	// RestoreFile resets a file of a task to its original text, and shows the result. If there is only one, name
+	// may be "".
+	RestoreFile(ctx context.Context, ex format.Exercise, name string)
+	// Solution returns how the author's solution of a task differs from the learner's files, in Markdown. It returns ""
+	// if there is none.
+	Solution(ctx context.Context, ex format.Exercise) string
 }
 
 // Copy is the folder in which a learner solves a task.
@@ -28,38 +34,15 @@ type Copy struct {
 	Saved <-chan struct{}
 }
 
-// reviser is implemented by a Copier that knows the original of the learner's files, and their solution.
-type reviser interface {
-	// RestoreFile resets a file of a task to its original text, and shows the result. If there is only one, name
-	// may be "".
-	RestoreFile(ctx context.Context, ex format.Exercise, name string)
-	// Solution returns how the author's solution of a task differs from the learner's files, in Markdown. It returns ""
-	// if there is none.
-	Solution(ctx context.Context, ex format.Exercise) string
-}
-
 // isRestore reports whether a line asks to restore a file.
 func isRestore(line string) bool { return line == "u" || strings.HasPrefix(line, "u ") }
-
-func (p Player) restoreFile(ctx context.Context, ex format.Exercise, name string) {
-	if tasks, ok := p.Tasks.(reviser); ok {
-		tasks.RestoreFile(ctx, ex, name)
-	}
-}
-
-func (p Player) solution(ctx context.Context, ex format.Exercise) string {
-	if tasks, ok := p.Tasks.(reviser); ok {
-		return tasks.Solution(ctx, ex)
-	}
-	return ""
-}
 
 // errSaved ends the wait for a line.
 var errSaved = errors.New("a file was saved")
 
 func (p Player) copyFor(ctx context.Context, ex format.Exercise) *Copy {
-	if tasks, ok := p.Tasks.(Copier); ok && ex.Edit != nil {
-		return tasks.Copy(ctx, ex)
+	if ex.Edit != nil {
+		return p.Tasks.Copy(ctx, ex)
 	}
 	return nil
 }

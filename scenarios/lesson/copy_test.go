@@ -15,21 +15,12 @@ import (
 // workshop is a classroom with a copy of the lab. The line SAVE simulates a save in another window.
 type workshop struct {
 	classroom
+	bareStage
 	saved chan struct{}
 }
 
 func (w *workshop) Copy(context.Context, format.Exercise) *Copy {
 	return &Copy{Dir: "./mine", Saved: w.saved}
-}
-
-func (w *workshop) Apply(context.Context, format.Exercise) error { return w.do("apply") }
-
-func (w *workshop) Choose(_ context.Context, _ format.Exercise, answer string) (bool, error) {
-	return true, w.do("choose " + answer)
-}
-
-func (w *workshop) Explain(_ context.Context, ex format.Exercise) error {
-	return w.do("explain " + ex.ID)
 }
 
 func (w *workshop) Establish(context.Context, format.LessonStep) error { return w.do("establish") }
@@ -54,7 +45,10 @@ func (w *workshop) Ask(ctx context.Context, prompt string) (string, error) {
 }
 
 func inWorkshop(t *testing.T, input string, steps ...Step) (did, shown string) {
-	w := &workshop{classroom{finished: map[string]bool{}, input: strings.Split(input, ",")}, make(chan struct{}, 1)}
+	w := &workshop{
+		classroom: classroom{finished: map[string]bool{}, input: strings.Split(input, ",")},
+		saved:     make(chan struct{}, 1),
+	}
 	err := Player{Screen: w, Lab: w, Tasks: w, Bookmark: w, Stage: w}.Play(t.Context(), append(steps, Step{ID: "end"}))
 	require.ErrorIs(t, err, ErrStopped)
 	return strings.Join(w.did, ","), w.shown.String()
@@ -116,7 +110,10 @@ func TestATaskInALessonDoesNotAskForWhatTheLessonDoes(t *testing.T) {
 
 func TestATaskCanBeImprovedAfterItHasPassed(t *testing.T) {
 	ex := format.Exercise{ID: "t", Edit: &format.Edit{Files: []string{"a.conf"}, Checks: []format.Check{{}}}}
-	w := &workshop{classroom{finished: map[string]bool{}, solved: true}, make(chan struct{}, 1)}
+	w := &workshop{
+		classroom: classroom{finished: map[string]bool{}, solved: true},
+		saved:     make(chan struct{}, 1),
+	}
 	w.input = []string{"SAVE", "SAVE", "r", "h", ""}
 
 	require.NoError(t, Player{Screen: w, Lab: w, Tasks: w, Bookmark: w}.Play(t.Context(), []Step{asking(ex)}))

@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -53,7 +54,19 @@ func declaredSteps() []Step {
 }
 
 // theatre is a classroom with a Stage. It also keeps the prompts.
-type theatre struct{ classroom }
+type theatre struct {
+	classroom
+	bareStage
+}
+
+// bareStage is the part of a Stage that adds nothing to its steps.
+type bareStage struct {
+	SharedStage // nil: no step is typed
+}
+
+func (bareStage) Restore(context.Context, format.LessonStep) func()   { return func() {} }
+func (bareStage) Introduction() string                                { return "" }
+func (bareStage) Experiment(context.Context, format.Experiment) error { return errors.ErrUnsupported }
 
 func (t *theatre) Ask(ctx context.Context, prompt string) (string, error) {
 	t.shown.WriteString(prompt)

@@ -11,19 +11,12 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
-// Anticipator is implemented by Tasks that can start on a question while the learner reads it.
-type Anticipator interface {
-	// Anticipate starts what gives nothing away, and returns at once. The next Attempt continues from there. stop cancels
-	// it and waits until it has ended. It may be called more than once, and after Attempt.
-	Anticipate(ctx context.Context, ex format.Exercise) (stop func())
-}
-
 // begin prepares the lab for an exercise that is shown. A finished task on the running lab is left as the learner has
 // solved it.
 func (p Player) begin(ctx context.Context, s Step) (stop func(), err error) {
 	ex := *s.Exercise
-	if tasks, ok := p.Tasks.(Anticipator); ok && ex.Predict != nil && !s.repeated && !p.Bookmark.Finished(s) {
-		return tasks.Anticipate(ctx, ex), nil
+	if ex.Predict != nil && !s.repeated && !p.Bookmark.Finished(s) {
+		return p.Tasks.Anticipate(ctx, ex), nil
 	}
 	if ex.Predict == nil && (ex.Edit != nil || !p.Bookmark.Finished(s)) {
 		err = p.Tasks.Prepare(ctx, ex)
@@ -71,7 +64,7 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 		err = nil
 		switch {
 		case saved && !checksOnSave(ex):
-			err = p.Tasks.(Copier).Apply(ctx, ex)
+			err = p.Tasks.Apply(ctx, ex)
 		case key != "":
 			line, answered = key, true
 		case ex.Predict == nil && (line == "" || line == "r"):
@@ -87,7 +80,7 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 		case line == "h" || line == "hint":
 			err = p.Tasks.Hint(ctx, ex)
 		case files != nil && isRestore(line):
-			p.restoreFile(ctx, ex, strings.TrimSpace(line[1:]))
+			p.Tasks.RestoreFile(ctx, ex, strings.TrimSpace(line[1:]))
 		case ex.Predict == nil || isCommand(line) || p.callsTool(line):
 			stop()
 			err = p.try(ctx, line)
@@ -116,24 +109,12 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 	}
 }
 
-// undecided is implemented by Tasks whose attempts can end without a verdict.
-type undecided interface {
-	// Undecided reports whether the last attempt at an exercise has had none.
-	Undecided(ex format.Exercise) bool
-}
-
 // errLeftOpen means that the learner goes on, and keeps an exercise for later.
 var errLeftOpen = errors.New("left open")
 
-// dependent is implemented by Tasks whose exercises can need the solution of an earlier task.
-type dependent interface {
-	// WaitsFor returns the title of the task that must be solved before an exercise can be graded, or "".
-	WaitsFor(ctx context.Context, ex format.Exercise) string
-}
-
 func (p Player) waitsFor(ctx context.Context, s Step) string {
-	if tasks, ok := p.Tasks.(dependent); ok && s.Exercise != nil {
-		return tasks.WaitsFor(ctx, *s.Exercise)
+	if s.Exercise != nil {
+		return p.Tasks.WaitsFor(ctx, *s.Exercise)
 	}
 	return ""
 }
@@ -154,8 +135,7 @@ func (p Player) postpone(ctx context.Context, s Step, number, task string) error
 // mayLeaveOpen reports whether the learner can go on without giving up the points. For a question, that is not offered
 // before an attempt, because the next step may show the answer.
 func (p Player) mayLeaveOpen(ex format.Exercise) bool {
-	tasks, ok := p.Tasks.(undecided)
-	return ex.Predict == nil || ok && tasks.Undecided(ex)
+	return ex.Predict == nil || p.Tasks.Undecided(ex)
 }
 
 // finish waits while the learner reads an explanation. If they stop there, the exercise is not asked again.
@@ -185,7 +165,7 @@ func (p Player) finish(ctx context.Context, s Step, files *Copy) error {
 // fails now takes no points away. files may be nil.
 func (p Player) revise(ctx context.Context, ex format.Exercise, files *Copy) error {
 	prompt := "Enter: continue"
-	if p.solution(ctx, ex) != "" {
+	if p.Tasks.Solution(ctx, ex) != "" {
 		prompt += ", d: our solution"
 	}
 
@@ -194,17 +174,17 @@ func (p Player) revise(ctx context.Context, ex format.Exercise, files *Copy) err
 		saved := errors.Is(err, errSaved)
 		switch {
 		case saved && !checksOnSave(ex):
-			err = p.Tasks.(Copier).Apply(ctx, ex)
+			err = p.Tasks.Apply(ctx, ex)
 		case saved, line == "r":
 			_, err = p.Tasks.Attempt(ctx, ex, "")
 		case err != nil, line == "", line == "s", line == "skip":
 			return err
 		case line == "h", line == "hint":
 			err = p.Tasks.Hint(ctx, ex)
-		case line == "d" && p.solution(ctx, ex) != "":
-			err = p.Screen.Show(strings.TrimSuffix(p.solution(ctx, ex), "\n") + "\n")
+		case line == "d" && p.Tasks.Solution(ctx, ex) != "":
+			err = p.Screen.Show(strings.TrimSuffix(p.Tasks.Solution(ctx, ex), "\n") + "\n")
 		case files != nil && isRestore(line):
-			p.restoreFile(ctx, ex, strings.TrimSpace(line[1:]))
+			p.Tasks.RestoreFile(ctx, ex, strings.TrimSpace(line[1:]))
 		default:
 			err = p.try(ctx, line)
 		}

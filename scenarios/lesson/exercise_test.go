@@ -60,7 +60,6 @@ func TestAfterAnAttemptWithoutAVerdictTheLearnerGoesOnAndComesBack(t *testing.T)
 type revising struct{ classroom }
 
 func (*revising) Copy(context.Context, format.Exercise) *Copy      { return &Copy{Dir: "mine"} }
-func (*revising) Apply(context.Context, format.Exercise) error     { return nil }
 func (*revising) Solution(context.Context, format.Exercise) string { return "+ a better line" }
 
 func (r *revising) RestoreFile(_ context.Context, _ format.Exercise, name string) {

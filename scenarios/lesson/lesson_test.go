@@ -136,6 +136,27 @@ func (c *classroom) Hint(_ context.Context, ex format.Exercise) error { return c
 func (c *classroom) Reveal(_ context.Context, ex format.Exercise) error {
 	return c.do("reveal " + ex.ID)
 }
+
+// A plain classroom has no tools, keeps no copy, does nothing in advance, and always reaches a verdict.
+func (*classroom) HasTool(string) bool                                    { return false }
+func (*classroom) Copy(context.Context, format.Exercise) *Copy            { return nil }
+func (*classroom) RestoreFile(context.Context, format.Exercise, string)   {}
+func (*classroom) Solution(context.Context, format.Exercise) string       { return "" }
+func (*classroom) WaitsFor(context.Context, format.Exercise) string       { return "" }
+func (*classroom) Anticipate(context.Context, format.Exercise) func()     { return func() {} }
+func (*classroom) Undecided(format.Exercise) bool                         { return false }
+func (*classroom) Recall(context.Context, format.Exercise) (string, bool) { return "", false }
+
+func (c *classroom) Apply(context.Context, format.Exercise) error { return c.do("apply") }
+
+func (c *classroom) Choose(_ context.Context, _ format.Exercise, answer string) (bool, error) {
+	return true, c.do("choose " + answer)
+}
+
+func (c *classroom) Explain(_ context.Context, ex format.Exercise) error {
+	return c.do("explain " + ex.ID)
+}
+
 func (c *classroom) Finished(step Step) bool { return c.finished[step.ID] }
 func (c *classroom) Finish(step Step) error {
 	c.finished[step.ID] = true

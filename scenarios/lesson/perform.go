@@ -14,27 +14,28 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/lesson/timing"
 )
 
-// Stage carries out what a step declares.
-type Stage interface {
+// Performer carries out what a step declares.
+type Performer interface {
 	// Establish brings the lab into the state that a step needs, whatever came before.
 	Establish(ctx context.Context, declared format.LessonStep) error
 	// Perform runs the commands of a step without a pause, checks its claims, and shows both.
 	Perform(ctx context.Context, s Step) error
-	// Takes estimates how long Perform takes. The time of a measured run has precedence.
-	Takes(s Step) time.Duration
 }
 
-// Restorer is implemented by a Stage that can start on a step while the learner reads it.
-type Restorer interface {
-	// Restore starts the part of Establish that does not depend on time, and returns at once. wait returns when it has
-	// ended, and may be called more than once.
+// Stage is a Performer in front of a learner.
+type Stage interface {
+	Performer
+	SharedStage
+
+	// Restore starts the part of Establish that does not depend on time, while the learner reads the step. It returns
+	// at once. wait returns when it has ended, and may be called more than once.
 	Restore(ctx context.Context, declared format.LessonStep) (wait func())
-}
-
-// introducer is implemented by a Stage that shows more after a step than the step's text announces.
-type introducer interface {
 	// Introduction returns a paragraph in Markdown about what will follow the current step's commands, or "".
 	Introduction() string
+	// Experiment runs a trial of each design, and shows the results side by side.
+	Experiment(ctx context.Context, e format.Experiment) error
+	// Takes estimates how long Perform takes. The time of a measured run has precedence.
+	Takes(s Step) time.Duration
 }
 
 // timeBound matches what makes a command take long, or depend on the time since the previous one.
@@ -78,16 +79,12 @@ func (p Player) perform(ctx context.Context, s Step) error {
 		first += fmt.Sprintf(" (about %.0f s)", takes.Seconds())
 	}
 	typed := p.typedAt(s)
-	announcement := s.announced(typed)
-	if stage, ok := p.Stage.(introducer); ok {
-		announcement += stage.Introduction()
-	}
-	if err := p.Screen.Show(announcement); err != nil {
+	if err := p.Screen.Show(s.announced(typed) + p.Stage.Introduction()); err != nil {
 		return err
 	}
 	restored := func() {}
-	if stage, ok := p.Stage.(Restorer); ok && s.Declared != nil && !p.Bookmark.Finished(s) {
-		restored = stage.Restore(ctx, *s.Declared)
+	if s.Declared != nil && !p.Bookmark.Finished(s) {
+		restored = p.Stage.Restore(ctx, *s.Declared)
 	}
 	for done := false; ; {
 		prompt := first + ", s: skip it"
@@ -117,7 +114,7 @@ func (p Player) perform(ctx context.Context, s Step) error {
 // performOnce reports whether the commands of a step succeeded. It establishes what the step needs only now, so that
 // neither the time spent reading nor the learner's own commands change the result.
 func (p Player) performOnce(ctx context.Context, s Step) (bool, error) {
-	return p.performed(ctx, s, p.Perform(ctx, s))
+	return p.performed(ctx, s, Perform(ctx, p.Stage, s))
 }
 
 // performed concludes a step or shows its error, and reports whether it has succeeded.
@@ -131,12 +128,14 @@ func (p Player) performed(ctx context.Context, s Step, err error) (bool, error) 
 	return true, p.conclude(ctx, s)
 }
 
-// Perform plays a step without an exercise as a learner would, but asks nothing. It needs only the Stage.
-func (p Player) Perform(ctx context.Context, s Step) error {
-	if err := p.establish(ctx, s); err != nil {
-		return err
+// Perform plays a step without an exercise as a learner would, but asks nothing.
+func Perform(ctx context.Context, stage Performer, s Step) error {
+	if s.Declared != nil {
+		if err := stage.Establish(ctx, *s.Declared); err != nil {
+			return err
+		}
 	}
-	return p.Stage.Perform(ctx, s)
+	return stage.Perform(ctx, s)
 }
 
 func (p Player) establish(ctx context.Context, s Step) error {

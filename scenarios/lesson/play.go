@@ -27,14 +27,27 @@ type Lab interface {
 	Run(ctx context.Context, command string) error
 	// Look shows the current figures of the lab.
 	Look(ctx context.Context) error
+	// HasTool reports whether a word is the name of a program of its nodes that the prompt runs.
+	HasTool(name string) bool
 }
 
 // Tasks grades the lesson's exercises.
 type Tasks interface {
+	Copier
+	Explainer
+
+	// WaitsFor returns the title of the task that must be solved before an exercise can be graded, or "".
+	WaitsFor(ctx context.Context, ex format.Exercise) string
 	// Prepare brings the lab into the state that a task starts with.
 	Prepare(ctx context.Context, ex format.Exercise) error
+	// Anticipate starts on a question while the learner reads it. It starts what gives nothing away, and returns at
+	// once. The next Attempt continues from there. stop cancels it and waits until it has ended. It may be called more
+	// than once, and after Attempt.
+	Anticipate(ctx context.Context, ex format.Exercise) (stop func())
 	// Attempt grades an answer, or the current state of the lab for a task, and shows the result. It reports whether the exercise is passed.
 	Attempt(ctx context.Context, ex format.Exercise, answer string) (bool, error)
+	// Undecided reports whether the last attempt at an exercise has ended without a verdict.
+	Undecided(ex format.Exercise) bool
 	// Hint shows the next hint.
 	Hint(ctx context.Context, ex format.Exercise) error
 	// Reveal shows the answer and the explanation. The exercise then earns no more points.

@@ -10,21 +10,14 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
-// toolbox is implemented by a Lab whose prompt runs programs of its nodes.
-type toolbox interface {
-	// HasTool reports whether a word is the name of such a program.
-	HasTool(name string) bool
-}
-
 // callsTool reports whether a line begins with one of the lab's tools, and has arguments.
 func (p Player) callsTool(line string) bool {
-	lab, ok := p.Lab.(toolbox)
 	name, _, hasArguments := strings.Cut(line, " ")
-	return ok && hasArguments && lab.HasTool(name)
+	return hasArguments && p.Lab.HasTool(name)
 }
 
-// sharedStage is implemented by a Stage that can leave one command of a step to the learner.
-type sharedStage interface {
+// SharedStage is the part of a Stage that leaves one command of a step to the learner.
+type SharedStage interface {
 	// RunLines runs commands of the guide, shows each with its output, and returns what they have printed.
 	RunLines(ctx context.Context, lines []string) (printed string, err error)
 	// RunTyped is like the Run of a Lab, but also returns what the command has printed.
@@ -37,7 +30,7 @@ type sharedStage interface {
 
 // typedAt returns the index of the command that the learner types, or -1 if there is none.
 func (p Player) typedAt(s Step) int {
-	if _, shares := p.Stage.(sharedStage); !shares || s.Declared == nil || s.Declared.Typed == nil {
+	if p.Stage == nil || s.Declared == nil || s.Declared.Typed == nil {
 		return -1
 	}
 	return slices.IndexFunc(s.Commands, func(line string) bool {
@@ -56,16 +49,15 @@ const (
 
 // performWithLearner is like performOnce, but the learner types the command at an index.
 func (p Player) performWithLearner(ctx context.Context, s Step, at int) (bool, error) {
-	stage := p.Stage.(sharedStage)
 	if err := p.establish(ctx, s); err != nil {
 		return p.performed(ctx, s, err)
 	}
-	before, err := stage.RunLines(ctx, s.Commands[:at])
+	before, err := p.Stage.RunLines(ctx, s.Commands[:at])
 	if err != nil {
 		return p.performed(ctx, s, err)
 	}
 
-	own, end, err := p.learnersTurn(ctx, stage, s, at)
+	own, end, err := p.learnersTurn(ctx, s, at)
 	switch {
 	case err != nil:
 		return false, err
@@ -75,17 +67,17 @@ func (p Player) performWithLearner(ctx context.Context, s Step, at int) (bool, e
 		return p.performOnce(ctx, s)
 	}
 
-	after, err := stage.RunLines(ctx, s.Commands[at+1:])
+	after, err := p.Stage.RunLines(ctx, s.Commands[at+1:])
 	if err == nil {
-		err = stage.Confirm(ctx, s, before+own+after)
+		err = p.Stage.Confirm(ctx, s, before+own+after)
 	}
 	return p.performed(ctx, s, err)
 }
 
 // learnersTurn runs the learner's commands until one prints what the step claims, and returns that output.
-func (p Player) learnersTurn(ctx context.Context, stage sharedStage, s Step, at int) (string, turnEnd, error) {
+func (p Player) learnersTurn(ctx context.Context, s Step, at int) (string, turnEnd, error) {
 	task := "\n**Your turn.** " + strings.TrimSpace(s.Declared.Typed.Text)
-	if at > 0 && stage.Remember(s.Commands[:at]) {
+	if at > 0 && p.Stage.Remember(s.Commands[:at]) {
 		task += " Ctrl-P recalls earlier commands, so that you can edit one."
 	}
 	err := p.Screen.Show(task + "\n")
@@ -110,7 +102,7 @@ func (p Player) learnersTurn(ctx context.Context, stage sharedStage, s Step, at 
 		case isKey(line):
 			err = p.try(ctx, line)
 		default:
-			printed, failure := stage.RunTyped(ctx, strings.TrimSpace(strings.TrimPrefix(line, "$")))
+			printed, failure := p.Stage.RunTyped(ctx, strings.TrimSpace(strings.TrimPrefix(line, "$")))
 			if ctx.Err() != nil || decides(*s.Declared, printed) {
 				return printed, turnSolved, ctx.Err()
 			}

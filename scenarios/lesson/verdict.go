@@ -10,26 +10,16 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 )
 
-// Explainer is implemented by Tasks that can keep the verdict on a choice back until the lab has shown the result.
+// Explainer is the part of Tasks that keeps the verdict on a choice back until the lab has shown the result.
 type Explainer interface {
 	// Choose stores the prediction for a question with choices, and shows no verdict. It reports whether it has taken
 	// the prediction.
 	Choose(ctx context.Context, ex format.Exercise, answer string) (bool, error)
 	// Explain grades the stored prediction, and shows the verdict. The explanation follows if it is right.
 	Explain(ctx context.Context, ex format.Exercise) error
-}
-
-// recaller is implemented by an Explainer that remembers predictions across sittings.
-type recaller interface {
 	// Recall returns the key of the prediction that waits for its verdict, or "". refuted reports whether the last
 	// answer was wrong, and the learner has not given up since.
 	Recall(ctx context.Context, ex format.Exercise) (prediction string, refuted bool)
-}
-
-// experimenter is implemented by a Stage that can run the experiments of a lab.
-type experimenter interface {
-	// Experiment runs a trial of each design, and shows the results side by side.
-	Experiment(ctx context.Context, e format.Experiment) error
 }
 
 // verdict is the verdict that a step owes to the question that it answers.
@@ -41,10 +31,6 @@ type verdict struct {
 // placed returns a step with its part in a prediction: it may take one, or owe the verdict on one.
 func (p Player) placed(steps []Step, at int) Step {
 	s := steps[at]
-	if _, ok := p.Tasks.(Explainer); !ok {
-		return s
-	}
-
 	for _, earlier := range steps[:at] {
 		if earlier.answeredBy != "" && earlier.answeredBy == s.ID {
 			s.verdict = &verdict{question: *earlier.Exercise}
@@ -52,8 +38,7 @@ func (p Player) placed(steps []Step, at int) Step {
 	}
 
 	if s.experiment != nil {
-		_, canRun := p.Stage.(experimenter)
-		s.predicts = canRun && !p.Bookmark.Finished(s)
+		s.predicts = p.Stage != nil && !p.Bookmark.Finished(s)
 	} else if s.answeredBy != "" {
 		isToCome := func(later Step) bool { return later.ID == s.answeredBy && !p.Bookmark.Finished(later) }
 		s.predicts = slices.ContainsFunc(steps[at+1:], isToCome)
@@ -63,12 +48,7 @@ func (p Player) placed(steps []Step, at int) Step {
 
 // recall returns the text of the choice that waits for its verdict, or "", and whether the last answer was wrong.
 func (p Player) recall(ctx context.Context, ex format.Exercise) (choice string, refuted bool) {
-	tasks, ok := p.Tasks.(recaller)
-	if !ok {
-		return "", false
-	}
-
-	key, refuted := tasks.Recall(ctx, ex)
+	key, refuted := p.Tasks.Recall(ctx, ex)
 	if at := slices.Index(ex.Choices(), key); at >= 0 {
 		return ex.Predict.Choices[at].Text, false
 	}
@@ -87,7 +67,7 @@ func (p Player) reminder(ctx context.Context, ex format.Exercise) string {
 // attempt grades an answer or a task, and reports whether it has passed. A prediction is only stored.
 func (p Player) attempt(ctx context.Context, s Step, line string) (bool, error) {
 	if s.predicts {
-		return p.Tasks.(Explainer).Choose(ctx, *s.Exercise, line)
+		return p.Tasks.Choose(ctx, *s.Exercise, line)
 	}
 	return p.Tasks.Attempt(ctx, *s.Exercise, line)
 }
@@ -144,7 +124,7 @@ func (p Player) runExperiment(ctx context.Context, e format.Experiment) error {
 		case line != "":
 			err = p.try(ctx, line)
 		default:
-			if err = p.Stage.(experimenter).Experiment(ctx, e); err == nil || ctx.Err() != nil {
+			if err = p.Stage.Experiment(ctx, e); err == nil || ctx.Err() != nil {
 				return err
 			}
 			err = p.Screen.Show(failure(err, true))
@@ -172,7 +152,7 @@ func (p Player) giveVerdict(ctx context.Context, s Step) error {
 	s.verdict.given = true
 
 	question := s.verdict.question
-	if err := p.Tasks.(Explainer).Explain(ctx, question); err != nil {
+	if err := p.Tasks.Explain(ctx, question); err != nil {
 		return err
 	}
 	if _, refuted := p.recall(ctx, question); !refuted {

@@ -26,7 +26,7 @@ type anticipation struct {
 	latest   atomic.Value // the text of the progress line
 }
 
-// Anticipate implements lesson.Anticipator. It reports no errors: the attempt does the same again, and reports them.
+// Anticipate implements lesson.Tasks. It reports no errors: the attempt does the same again, and reports them.
 func (g *Grader) Anticipate(ctx context.Context, ex format.Exercise) (stop func()) {
 	l, err := g.Exercises(ctx)
 	if err != nil || !l.IsOurs() || !NeedsLab(ex) && ex.Variant == "" {

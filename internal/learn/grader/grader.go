@@ -11,7 +11,6 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
 // Grader sets the exercises of a lesson.
@@ -65,8 +64,6 @@ func (g *Grader) record(ctx context.Context, ex format.Exercise) (*Lab, error) {
 	}
 	return l, err
 }
-
-var _ lesson.Anticipator = (*Grader)(nil)
 
 // Prepare implements lesson.Tasks. A task with files goes on after an error, which may be in the learner's files.
 func (g *Grader) Prepare(ctx context.Context, ex format.Exercise) error {

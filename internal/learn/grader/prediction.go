@@ -76,8 +76,6 @@ func (l *Lab) IsSettled(ex format.Exercise) bool {
 	return (state.Passed != nil || state.Revealed != nil) && l.openPrediction(ex) == "" && !l.isRefuted(ex)
 }
 
-var _ lesson.Explainer = (*Grader)(nil)
-
 // FirstPrediction returns the number that the learner has predicted before seeing a result: an earlier answer, or else
 // the one just entered. A later answer may be copied from the card.
 func (g *Grader) FirstPrediction(ctx context.Context, ex format.Exercise, entered float64) float64 {

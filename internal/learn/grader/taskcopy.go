@@ -34,8 +34,6 @@ type taskCopy struct {
 	earlier []engine.Container // the nodes before they ran the learner's files for this task
 }
 
-var _ lesson.Copier = (*Grader)(nil)
-
 // Copy implements lesson.Copier.
 func (g *Grader) Copy(ctx context.Context, ex format.Exercise) *lesson.Copy {
 	g.copy = nil

@@ -353,7 +353,7 @@ func (t *tester) step(ctx context.Context, s lesson.Step) (found []Finding, err 
 	for try := 0; s.Withheld == "" && try < hostload.Tries; try++ {
 		t.checked = perform.Claims{}
 		began := time.Now()
-		err = lesson.Player{Stage: t.stage}.Perform(ctx, s)
+		err = lesson.Perform(ctx, t.stage, s)
 		commands.Seconds = time.Since(began).Round(time.Second).Seconds()
 		if err != nil || !t.checked.Disturbed() {
 			break

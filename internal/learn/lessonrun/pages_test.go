@@ -23,7 +23,6 @@ import (
 type reader struct {
 	lesson.Lab
 	lesson.Tasks
-	lesson.Copier
 	lesson.Bookmark
 	slug string
 	read strings.Builder
@@ -38,10 +37,11 @@ func (r *reader) Copy(context.Context, format.Exercise) *lesson.Copy {
 	return &lesson.Copy{Dir: "./my-" + r.slug}
 }
 
-func (*reader) Ask(context.Context, string) (string, error)    { return "", io.EOF }
-func (*reader) Start(context.Context) error                    { return nil }
-func (*reader) Prepare(context.Context, format.Exercise) error { return nil }
-func (*reader) Finished(lesson.Step) bool                      { return false }
+func (*reader) Ask(context.Context, string) (string, error)      { return "", io.EOF }
+func (*reader) Start(context.Context) error                      { return nil }
+func (*reader) Prepare(context.Context, format.Exercise) error   { return nil }
+func (*reader) WaitsFor(context.Context, format.Exercise) string { return "" }
+func (*reader) Finished(lesson.Step) bool                        { return false }
 
 // pagesOf returns how many pages of a terminal of 80 by 24 a text fills. They overlap by a row.
 func pagesOf(rows int, subject tui.Subject) int {

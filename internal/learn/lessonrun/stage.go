@@ -22,8 +22,6 @@ type sessionStage struct {
 	capture perform.Capturer
 }
 
-var _ lesson.Restorer = sessionStage{}
-
 // restoredLab is a lab whose files and variant were started while the learner read a step.
 type restoredLab struct {
 	variant string
@@ -42,7 +40,7 @@ func (r *restoredLab) dismiss() {
 	}
 }
 
-// Restore implements lesson.Restorer. It reports no errors: Establish then does the same again, and reports them.
+// Restore implements lesson.Stage. It reports no errors: Establish then does the same again, and reports them.
 func (s sessionStage) Restore(ctx context.Context, declared format.LessonStep) (wait func()) {
 	s.early.dismiss()
 	s.early.nodes = nil

@@ -51,7 +51,7 @@ func afterReading(
 		before = f.Calls
 		enter := time.Now()
 		step := lesson.Step{Commands: []string{command}, Declared: &declared}
-		require.NoError(t, lesson.Player{Stage: s}.Perform(t.Context(), step))
+		require.NoError(t, lesson.Perform(t.Context(), s, step))
 		waited = time.Since(enter)
 	})
 	require.Contains(t, f.Shown.String(), "✓  active faults: 0")

@@ -307,8 +307,12 @@ func TestEveryTableOfAStepIsIntroducedBeforeItAppears(t *testing.T) {
 
 // silentStage only introduces a step.
 type silentStage struct {
-	perform.Stage
-	introducer sessionStage
+	lesson.Stage // nil: a call of any other method is a mistake
+	introducer   sessionStage
 }
 
 func (s silentStage) Introduction() string { return s.introducer.Introduction() }
+
+func (silentStage) Takes(s lesson.Step) time.Duration { return perform.Stage{}.Takes(s) }
+
+func (silentStage) Restore(context.Context, format.LessonStep) func() { return func() {} }

@@ -27,6 +27,8 @@ import (
 // sitting plays the real lesson of a lab with the real rules. Its lab only notes what runs.
 type sitting struct {
 	*fakelab.Lab
+	lesson.SharedStage // nil: no step is typed
+
 	t       *testing.T
 	session *Session
 	page    *chartPage
@@ -95,6 +97,8 @@ func (s *sitting) Ask(_ context.Context, prompt string) (string, error) {
 }
 
 func (*sitting) Establish(context.Context, format.LessonStep) error { return nil }
+func (*sitting) Restore(context.Context, format.LessonStep) func()  { return func() {} }
+func (*sitting) Introduction() string                               { return "" }
 func (*sitting) Takes(lesson.Step) time.Duration                    { return 0 }
 
 func (s *sitting) Perform(_ context.Context, step lesson.Step) error { return s.ran(step.Title) }
@@ -114,6 +118,7 @@ type idleLab struct{}
 
 func (idleLab) Start(context.Context) error       { return nil }
 func (idleLab) Run(context.Context, string) error { return nil }
+func (idleLab) HasTool(string) bool               { return false }
 func (idleLab) Look(context.Context) error        { return nil }
 
 // choices returns the texts of the right choice and of a wrong one, which a learner can enter.
