@@ -154,7 +154,7 @@ type animatedLab struct {
 	lab *labs.Lab
 }
 
-func (a animatedLab) Controls() trylist.Controls { return a }
+func (a animatedLab) Controls() Controls { return a }
 
 func (a animatedLab) Open(_ context.Context, project string) (*Session, error) {
 	return &Session{Project: project, Source: a}, nil

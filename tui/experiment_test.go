@@ -18,10 +18,8 @@ import (
 	"github.com/ddsctl/ddsctl/labs/trylist"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
-	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/synth"
-	"github.com/ddsctl/ddsctl/tui/record"
 )
 
 func deadShard() *format.Experiment {
@@ -360,21 +358,10 @@ func TestADesignThatDoesNotStartHasNoTrial(t *testing.T) {
 	require.Contains(t, f.m.plain(), "proxy exited")
 }
 
-// triedReplay is the recording of an experiment.
-type triedReplay struct {
-	record.Replay
-
-	tried *experiment.Recorded
-}
-
-func (r triedReplay) Experiment() *experiment.Recorded { return r.tried }
-
-func (r triedReplay) Lesson() (record.Replay, []moment.Played) { return r.Replay, nil }
-
-func recordedExperiment() triedReplay {
+func recordedExperiment() Recording {
 	const length = 20
 	lab, e := synth.New(synth.ShardedRedis(), 1, start), deadShard()
-	r := triedReplay{tried: &experiment.Recorded{Declared: experiment.Declared{Experiment: *e}}}
+	r := Recording{Tried: &experiment.Recorded{Declared: experiment.Declared{Experiment: *e}}}
 	for _, d := range e.Designs {
 		var clip []telemetry.Snapshot
 		for range length {
@@ -384,7 +371,7 @@ func recordedExperiment() triedReplay {
 		trial := experiment.Trial{Design: d.Label, Began: clip[length/2].Time, Ended: clip[length-1].Time}
 		trial.From, trial.To, trial.Value = trial.Began, trial.Ended, failedBy[d.Variant]
 		trial.Counts = []experiment.Count{{Time: trial.Began, Value: 77}}
-		r.tried.Trials = append(r.tried.Trials, experiment.RecordedTrial{Trial: trial})
+		r.Tried.Trials = append(r.Tried.Trials, experiment.RecordedTrial{Trial: trial})
 		r.Recorded = slices.Concat(r.Recorded, clip)
 	}
 	return r

@@ -100,7 +100,7 @@ func goldenText(t *testing.T, name, got string) {
 
 func replayed(snapshots []telemetry.Snapshot, look theme.Options) Options {
 	return Options{Theme: look, Now: func() time.Time { return snapshots[len(snapshots)-1].Time }, Still: true,
-		Session: &Session{Project: snapshots[0].Project, Lab: snapshots[0].Lab, Source: record.Replay{Recorded: snapshots}, Replay: true}}
+		Session: &Session{Project: snapshots[0].Project, Lab: snapshots[0].Lab, Source: Recording{Replay: record.Replay{Recorded: snapshots}}, Replay: true}}
 }
 
 var looks = map[string]theme.Options{
@@ -273,7 +273,7 @@ func TestAFilmFollowsTheClockOfWhatWasRecorded(t *testing.T) {
 
 	enough := errors.New("enough")
 	require.ErrorIs(t, Film(t.Context(), o, 120, 40, most, func(*cell.Canvas, *theme.Theme, time.Time) error { return enough }), enough)
-	o.Session.Source = record.Replay{}
+	o.Session.Source = Recording{Replay: record.Replay{}}
 	require.ErrorContains(t, Film(t.Context(), o, 120, 40, most, nil), "sent no data")
 }
 

@@ -90,18 +90,11 @@ func TestALessonHoldsItsMomentUntilTheLearnerGoesOn(t *testing.T) {
 	assert.NotContains(t, m.plain(), "↑kill", "the view begins with its step")
 }
 
-type recordedSteps struct {
-	record.Replay
-	steps []moment.Played
-}
-
-func (r recordedSteps) Lesson() (record.Replay, []moment.Played) { return r.Replay, r.steps }
-
 func TestAReplayFollowsTheStepsAndStopsAtAMoment(t *testing.T) {
 	all, found := outage(t)
 	variant := []format.View{{Name: "cpu", Title: "a variant's view", Widget: format.WidgetLevels,
 		Series: []format.Series{{Value: "cpu", Row: "{node}"}}}}
-	source := recordedSteps{record.Replay{Recorded: all}, []moment.Played{
+	source := Recording{Replay: record.Replay{Recorded: all}, Steps: []moment.Played{
 		{Step: moment.Step{Title: "A shard dies", View: "up"}, From: all[10].Time, Found: found,
 			Card: &card.Card{Sentence: found.Text}, Concluded: found.At},
 		{Step: moment.Step{Title: "A variant", View: "cpu", Views: variant}, From: all[50].Time},

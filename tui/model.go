@@ -38,6 +38,8 @@ type Options struct {
 	Resized func(width, height int)
 	// Opened is called with every lab that the dashboard begins to show. It can be nil.
 	Opened func(*Session)
+	// SelectedAt returns the node that is selected at a time, for frames without a terminal. It may be nil.
+	SelectedAt func(time.Time) string
 }
 
 // Model is the dashboard. It implements Bubble Tea's model: it routes messages to the lab and the page on display, and

@@ -91,6 +91,17 @@ func (f *fakeCommander) Run(_ context.Context, _ string, args []string, out io.W
 	return nil
 }
 
+func (*fakeCommander) Shell(context.Context, string, string, io.Writer) error {
+	return errors.New("there is no shell")
+}
+
+func (f *fakeCommander) RunTyped(ctx context.Context, lab, line string, out io.Writer) error {
+	return f.Shell(ctx, lab, line, out)
+}
+
+func (*fakeCommander) IsTool(string) bool          { return false }
+func (*fakeCommander) NeedsTerminal([]string) bool { return true }
+
 func (f *fakeCommander) Terminal(_ string, args []string) *exec.Cmd {
 	return exec.Command("true", args...)
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/ddsctl/ddsctl/labs/trylist"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/theme"
 	"github.com/ddsctl/ddsctl/lib/property"
@@ -162,7 +161,7 @@ type pastOf struct {
 	design worldControls
 }
 
-func (p pastOf) Controls() trylist.Controls { return p.design }
+func (p pastOf) Controls() Controls { return p.design }
 
 func TestAStillSaysWhatTheScreenSays(t *testing.T) {
 	w := newWorld(t)
@@ -172,7 +171,7 @@ func TestAStillSaysWhatTheScreenSays(t *testing.T) {
 	w.open()
 
 	session, _ := w.Open(t.Context(), worldName)
-	session.Source = pastOf{w.m.lab.Feed.All(), session.Source.(worldControls)}
+	session.Source = pastOf{pastSource{all: w.m.lab.Feed.All()}, session.Source.(worldControls)}
 	o := Options{Commander: w, Home: w, Session: session}
 	canvas, _, err := Still(t.Context(), o, 120, 36, len(w.m.lab.Feed.All()))
 	require.NoError(t, err)
@@ -187,7 +186,7 @@ func TestAnAnimationNamesTheVariantOfEachMoment(t *testing.T) {
 
 	past, arrange := w.m.lab.Feed.All(), w.m.duplicate()
 	var named []bool
-	o := Options{Session: &Session{Project: worldName, Source: pastSource(past)}}
+	o := Options{Session: &Session{Project: worldName, Source: pastSource{all: past}}}
 	draw := func(m *Model, taken iter.Seq2[time.Time, error]) error {
 		for range taken {
 			arrange(m)

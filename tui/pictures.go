@@ -45,7 +45,7 @@ func (m *Model) film() tea.Cmd {
 	live := m.lab.Feed.Session
 	o := Options{Theme: m.screen.Look.Options(), Commander: m.services.Queue.Commander}
 	o.Session = &Session{Project: live.Project, Lab: live.Lab, Guide: live.Guide,
-		Source: pastSource(past), Replay: live.Replay}
+		Source: pastSource{all: past}, Replay: live.Replay}
 	if !m.lab.ViewsWithheld() {
 		o.Session.Views = live.Views
 	}
@@ -93,12 +93,15 @@ func (m *Model) duplicate() func(*Model) {
 }
 
 // pastSource returns Snapshots that the dashboard has received before.
-type pastSource []telemetry.Snapshot
+type pastSource struct {
+	OnlySnapshots
+	all []telemetry.Snapshot
+}
 
 // Snapshots returns all of them without pauses.
 func (p pastSource) Snapshots(context.Context) iter.Seq2[telemetry.Snapshot, error] {
 	return func(yield func(telemetry.Snapshot, error) bool) {
-		for _, s := range p {
+		for _, s := range p.all {
 			if !yield(s, nil) {
 				return
 			}

@@ -16,16 +16,20 @@ type (
 	Entry = port.Entry
 	// Session is a lab to watch.
 	Session = port.Session
-	// Source returns the Snapshots of a lab.
+	// Source is a lab to watch: a running one, or a recording.
 	Source = port.Source
+	// OnlySnapshots completes a Source that knows nothing but its Snapshots.
+	OnlySnapshots = port.OnlySnapshots
+	// Recording is a Source that plays what was recorded.
+	Recording = port.Recording
+	// Controls change the design of a running lab, and test it.
+	Controls = port.Controls
 	// Logs returns the log lines of a lab's nodes.
 	Logs = port.Logs
 	// Study returns the learning material of a lab.
 	Study = port.Study
 	// Commander runs ddsctl command lines.
 	Commander = port.Commander
-	// Shell is a Commander that also runs the command lines of guides.
-	Shell = port.Shell
 )
 
 // What lessons and the dashboard know of each other.

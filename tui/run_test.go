@@ -25,6 +25,7 @@ const waitTimeout = 20 * time.Second
 
 // worked is a lab in memory that reacts to actions: the Source shows the effects of what the Commander does.
 type worked struct {
+	OnlySnapshots
 	mu  sync.Mutex
 	lab *synth.Lab
 }
@@ -177,6 +178,7 @@ func restored(t *testing.T, out string) {
 
 // failing panics in its own goroutine once its first Snapshot is visible on the terminal.
 type failing struct {
+	OnlySnapshots
 	lab *synth.Lab
 	out *screenBuffer
 }
@@ -199,7 +201,7 @@ func (t *screenBuffer) await(text string) {
 func TestTheTerminalIsRestoredAfterAPanic(t *testing.T) {
 	var out screenBuffer
 	in, _ := io.Pipe()
-	err := Run(context.Background(), Options{Session: &Session{Project: "x", Source: failing{synth.New(synth.ShardedRedis(), 1, start), &out}}},
+	err := Run(context.Background(), Options{Session: &Session{Project: "x", Source: failing{lab: synth.New(synth.ShardedRedis(), 1, start), out: &out}}},
 		Terminal{In: in, Out: &out, Width: 100, Height: 30, Environment: environment})
 	require.ErrorContains(t, err, "panic")
 	restored(t, out.String())

@@ -108,8 +108,8 @@ func unseen(ctx context.Context, o Options, width, height, snapshots int,
 				return
 			}
 			now = s.Time
-			if user, ok := source.(selecting); ok {
-				m.lab.Graph.Select(user.SelectedAt(now))
+			if o.SelectedAt != nil {
+				m.lab.Graph.Select(o.SelectedAt(now))
 			}
 			for news := range m.lab.Feed.Arrived() { // logs and exercises
 				m.take(news)
@@ -125,9 +125,6 @@ func unseen(ctx context.Context, o Options, width, height, snapshots int,
 		}
 	})
 }
-
-// selecting is a Source that also knows which node is selected at each time, for frames without a terminal.
-type selecting interface{ SelectedAt(time.Time) string }
 
 // filmed returns the moments that get a frame of an animation. A rate needs two readings, so the first Snapshot of a
 // stream shows busy links as idle. It is left out then, unless it is the only one.

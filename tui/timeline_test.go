@@ -124,10 +124,11 @@ func TestALongPauseKeepsRecordingWithinBounds(t *testing.T) {
 func TestKeysMoveThroughAWholeRecording(t *testing.T) {
 	snapshots := story(synth.ShardedRedis(), "redis-2", "twemproxy->redis-3")
 	o := replayed(snapshots, theme.Options{})
-	o.Session.Source = record.Replay{Recorded: snapshots, Speed: 1, Wait: func(ctx context.Context, _ time.Duration) error {
+	replay := record.Replay{Recorded: snapshots, Speed: 1, Wait: func(ctx context.Context, _ time.Duration) error {
 		<-ctx.Done() // so each start plays one Snapshot
 		return ctx.Err()
 	}}
+	o.Session.Source = Recording{Replay: replay}
 	m := New(t.Context(), o)
 	defer m.Close()
 	m.screen.Width, m.screen.Height = 120, 36

@@ -107,6 +107,7 @@ func (*tryFixture) IsTool(word string) bool     { return word == "curl" }
 func (*tryFixture) NeedsTerminal([]string) bool { return false }
 
 type fakeControls struct {
+	OnlySnapshots
 	fixture *tryFixture
 	variant string
 	first   telemetry.Snapshot
@@ -119,7 +120,7 @@ func (c fakeControls) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapsho
 	}
 }
 
-func (c fakeControls) Controls() trylist.Controls    { return c }
+func (c fakeControls) Controls() Controls            { return c }
 func (c fakeControls) Outdated(context.Context) bool { return c.variant != c.fixture.variant }
 func (c fakeControls) Files(string) []string         { return []string{"proxy.yml", "compose.yaml"} }
 

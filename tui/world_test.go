@@ -219,7 +219,7 @@ func (c worldControls) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapsh
 	return port.Silent{}.Snapshots(ctx)
 }
 
-func (c worldControls) Controls() trylist.Controls    { return c }
+func (c worldControls) Controls() Controls            { return c }
 func (c worldControls) Files(string) []string         { return []string{"compose.yaml"} }
 func (c worldControls) Outdated(context.Context) bool { return c.variant != c.world.variant }
 

@@ -28,17 +28,17 @@ func (s editableSource) LastEdit() (undo *trylist.Change, failed bool) { return 
 type controlledSource struct{ editableSource }
 
 // Controls returns the lab's controls.
-func (s controlledSource) Controls() trylist.Controls {
+func (s controlledSource) Controls() tui.Controls {
 	return trials.Of(s.design)
 }
 
 // sourceOf returns the Source of a running lab, with the means to change it that its files allow.
 func (h *dashHome) sourceOf(ctx context.Context, running workspace.Lab, handle *live.Lab) tui.Source {
 	if running.Attached() {
-		return dashSource{handle}
+		return dashSource{lab: handle}
 	}
 
-	source := editableSource{dashSource{handle}, h.controls(ctx, running, handle.Definition)}
+	source := editableSource{dashSource{lab: handle}, h.controls(ctx, running, handle.Definition)}
 	if handle.Definition == nil {
 		return source
 	}

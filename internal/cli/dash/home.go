@@ -157,7 +157,10 @@ func (h *dashHome) session(ctx context.Context, lab workspace.Lab, named bool) (
 const dashRequests = 400
 
 // dashSource returns the Snapshots of a lab with single requests.
-type dashSource struct{ lab *live.Lab }
+type dashSource struct {
+	tui.OnlySnapshots
+	lab *live.Lab
+}
 
 // Snapshots follows the lab.
 func (s dashSource) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {

@@ -76,7 +76,7 @@ func (r recorded) steps(ctx context.Context) []moment.Played {
 // source returns the Snapshots at a speed. 0 means without pauses.
 func (r recorded) source(steps []moment.Played, speed float64) tui.Source {
 	replay := record.Replay{Recorded: r.Snapshots, Speed: speed, Wait: record.Sleep}
-	return recording.Replay{Replay: replay, Steps: steps, Tried: r.tried}
+	return tui.Recording{Replay: replay, Steps: steps, Tried: r.tried}
 }
 
 // openRecording opens a file or, if there is no such file, the embedded recording of the lab with that name.

@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/theme"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui"
 	"github.com/ddsctl/ddsctl/tui/record"
 	"github.com/ddsctl/ddsctl/tui/topology"
@@ -81,31 +82,32 @@ func judge(t *testing.T, run string) {
 // eachFrame draws a run in dashboards of several sizes, and passes on the frames that belong to a try.
 func eachFrame(t *testing.T, seen recording.Recording, tries []try, see func(try, frame)) {
 	const viewWidth = 80
-	plain := record.Replay{Recorded: seen.Snapshots}
-	film := func(source tui.Source, width, height int, show func(*cell.Canvas, time.Time)) {
+	source := tui.Recording{Replay: record.Replay{Recorded: seen.Snapshots}}
+	selecting := selection{seen.Snapshots[0].Nodes, tries}.selectedAt
+	film := func(selectedAt func(time.Time) string, width, height int, show func(*cell.Canvas, time.Time)) {
 		lab := seen.Snapshots[0].Lab
 		session := &tui.Session{Project: lab, Lab: lab, Views: seen.Views, Replay: true, Source: source}
 		each := func(canvas *cell.Canvas, _ *theme.Theme, at time.Time) error {
 			show(canvas, at)
 			return nil
 		}
-		options := tui.Options{Session: session, Still: true}
+		options := tui.Options{Session: session, Still: true, SelectedAt: selectedAt}
 		require.NoError(t, tui.Film(t.Context(), options, width, height, len(seen.Snapshots), each))
 	}
-	screens := func(source tui.Source, width, height int) map[time.Time]string {
+	screens := func(selectedAt func(time.Time) string, width, height int) map[time.Time]string {
 		all := map[time.Time]string{}
-		film(source, width, height, func(canvas *cell.Canvas, at time.Time) {
+		film(selectedAt, width, height, func(canvas *cell.Canvas, at time.Time) {
 			all[at] = canvas.Encode(&cell.Palette{Plain: true})
 		})
 		return all
 	}
 
-	small := screens(plain, 80, 24)
-	selected := screens(selection{plain, tries}, 80, 24)
-	wide := screens(selection{plain, tries}, viewWidth*max(len(seen.Views), 2), 40)
+	small := screens(nil, 80, 24)
+	selected := screens(selecting, 80, 24)
+	wide := screens(selecting, viewWidth*max(len(seen.Views), 2), 40)
 
 	memory, taken := topology.NewMemory(), 0
-	film(plain, 120, 40, func(canvas *cell.Canvas, at time.Time) {
+	film(nil, 120, 40, func(canvas *cell.Canvas, at time.Time) {
 		for ; taken < len(seen.Snapshots) && !seen.Snapshots[taken].Time.After(at); taken++ {
 			memory.Update(seen.Snapshots[taken])
 		}
@@ -131,15 +133,15 @@ func tryAt(tries []try, at time.Time) (try, bool) {
 	return tries[i], true
 }
 
-// selection is a replay in which the user selects what is broken, or else the client.
+// selection is a user who selects what is broken, or else the client.
 type selection struct {
-	record.Replay
+	nodes []telemetry.Node
 	tries []try
 }
 
-func (s selection) SelectedAt(at time.Time) string {
+func (s selection) selectedAt(at time.Time) string {
 	t, _ := tryAt(s.tries, at)
-	for _, n := range s.Recorded[0].Nodes {
+	for _, n := range s.nodes {
 		if among(n.Name, t.Broken) {
 			return cmp.Or(t.Selected, n.Name)
 		}

@@ -113,7 +113,7 @@ func (s Subject) experimentTranscript(ctx context.Context, r recording.Recording
 	if err != nil {
 		return t, err
 	}
-	source := recording.Replay{Replay: record.Replay{Recorded: r.Snapshots}, Tried: r.Tried(declared)}
+	source := tui.Recording{Replay: record.Replay{Recorded: r.Snapshots}, Tried: r.Tried(declared)}
 	if source.Tried == nil {
 		return t, errors.New("the recording has other designs than the experiment")
 	}

@@ -72,7 +72,7 @@ func (s Subject) Frames(ctx context.Context, r recording.Recording) ([]Frame, er
 
 // Draw draws a frame of a lab. Of the texts of a lesson, it has only the result card.
 func (f Frame) Draw(ctx context.Context, lab string) (*cell.Canvas, *theme.Theme, error) {
-	source := recording.Replay{Replay: record.Replay{Recorded: f.Seen}}
+	source := tui.Recording{Replay: record.Replay{Recorded: f.Seen}}
 	if f.Step != nil {
 		source.Steps = []moment.Played{*f.Step}
 	}

@@ -29,7 +29,7 @@ func (r Recording) DrawCard(
 	const headerAndTabs, captionAndKeys = 2, 2
 	step.From = time.Time{}
 	seen := period.Until(r.Snapshots, step.Found.At)
-	source := Replay{Replay: record.Replay{Recorded: seen}, Steps: []moment.Played{step}}
+	source := tui.Recording{Replay: record.Replay{Recorded: seen}, Steps: []moment.Played{step}}
 	options := tui.Options{Session: &tui.Session{Views: views, Replay: true, Source: source}}
 	screen, _, err := tui.Still(ctx, options, width, headerAndTabs+maxRows+captionAndKeys, len(seen))
 	if err != nil {

@@ -13,11 +13,9 @@ import (
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
-	"github.com/ddsctl/ddsctl/tui/record"
 )
 
 // Played returns the steps that the recording has, in their order, with their moments. declared are the steps of the
@@ -173,16 +171,3 @@ func WithNotes(snapshots []telemetry.Snapshot, lines []byte) Recording {
 	r.updateTitles()
 	return r
 }
-
-// Replay is a source of Snapshots with which the dashboard follows the steps of a lesson.
-type Replay struct {
-	record.Replay
-	Steps []moment.Played
-	Tried *experiment.Recorded // nil unless it is the recording of an experiment
-}
-
-// Experiment returns the recorded experiment to the dashboard.
-func (r Replay) Experiment() *experiment.Recorded { return r.Tried }
-
-// Lesson returns both parts to the dashboard.
-func (r Replay) Lesson() (record.Replay, []moment.Played) { return r.Replay, r.Steps }

@@ -81,17 +81,20 @@ func TestTheWatchAndTheDashboardShowTheSameMemory(t *testing.T) {
 	s := recordedLab(t)[0]
 	cpu, memory := 0.1, int64(100<<20)
 	s.Nodes[1].CPU, s.Nodes[1].Memory = &cpu, &memory
-	session := &tui.Session{Project: s.Project, Source: oneSnapshot(s)}
+	session := &tui.Session{Project: s.Project, Source: oneSnapshot{only: s}}
 	canvas, _, err := tui.Still(t.Context(), tui.Options{Session: session}, 200, 60, 1)
 	require.NoError(t, err)
 	require.Contains(t, canvas.Encode(&cell.Palette{Plain: true}), " 105 MB")
 	require.Regexp(t, `(?m)^`+s.Nodes[1].Name+` .* 105 MB `, (&table{}).draw(s))
 }
 
-type oneSnapshot telemetry.Snapshot
+type oneSnapshot struct {
+	tui.OnlySnapshots
+	only telemetry.Snapshot
+}
 
 func (s oneSnapshot) Snapshots(context.Context) iter.Seq2[telemetry.Snapshot, error] {
-	return func(yield func(telemetry.Snapshot, error) bool) { yield(telemetry.Snapshot(s), nil) }
+	return func(yield func(telemetry.Snapshot, error) bool) { yield(s.only, nil) }
 }
 
 func TestASingleSnapshotWaitsForAllSources(t *testing.T) {

@@ -6,7 +6,6 @@ package action
 
 import (
 	"context"
-	"errors"
 	"io"
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -72,13 +71,10 @@ func (p Plain) Do(ctx context.Context, target Target, out io.Writer) error {
 	if p.Line == "" {
 		return target.Commander.Run(ctx, target.Project, p.Args, out)
 	}
-	if shell, ok := target.Commander.(port.UserShell); ok && p.Typed {
-		return shell.RunTyped(ctx, target.Project, p.Line, out)
+	if p.Typed {
+		return target.Commander.RunTyped(ctx, target.Project, p.Line, out)
 	}
-	if shell, ok := target.Commander.(port.Shell); ok {
-		return shell.Shell(ctx, target.Project, p.Line, out)
-	}
-	return errors.New("there is no shell")
+	return target.Commander.Shell(ctx, target.Project, p.Line, out)
 }
 
 // Opaque is a change of which nothing else is known, such as a request to a node's admin API.

@@ -9,22 +9,12 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/tui/act"
+	"github.com/ddsctl/ddsctl/tui/internal/port"
 )
-
-// Bench runs trials on whichever design a lab has at the time.
-type Bench interface {
-	// Try runs a trial, and calls report whenever it has made progress, and with its result.
-	Try(ctx context.Context, o experiment.Order, report func(experiment.Trial)) (experiment.Trial, error)
-	// Reset ends the failure of an experiment.
-	Reset(ctx context.Context, e format.Experiment) error
-	// Log returns the rows of an experiment that earlier commands have kept, and Keep adds one.
-	Log(e format.Experiment) experiment.Log
-	Keep(e format.Experiment, row experiment.Entry)
-}
 
 // Trial applies the failure of an experiment to the design that runs, and measures its figure.
 type Trial struct {
-	Bench Bench
+	Bench port.Bench
 	Order experiment.Order
 	// Entry describes the design. It is set when the trial starts.
 	Entry experiment.Entry
@@ -74,7 +64,7 @@ func (t *Trial) Undo(telemetry.Snapshot, act.Lab) Change {
 type EndExperiment struct {
 	Opaque
 
-	Bench      Bench
+	Bench      port.Bench
 	Experiment format.Experiment
 	// InTurn lets the trials before it finish. Otherwise, they are stopped.
 	InTurn bool

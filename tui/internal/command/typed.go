@@ -45,8 +45,8 @@ type Word struct {
 func (c *Commands) Run(line string) tea.Cmd {
 	line, forShell := strings.CutPrefix(strings.TrimSpace(line), "$ ")
 	first, _, _ := strings.Cut(line, " ")
-	shell, hasShell := c.Queue.Commander.(port.UserShell)
-	if hasShell && (forShell || shell.IsTool(first)) {
+	shell := c.Queue.Commander // nil in a replay
+	if shell != nil && (forShell || shell.IsTool(first)) {
 		return c.showOutput(action.OfTyped(line, c.Lab.Project()))
 	}
 
@@ -67,7 +67,7 @@ func (c *Commands) Run(line string) tea.Cmd {
 	}
 
 	name := strings.Join(words[:min(len(words), 2)], " ")
-	interactive := name == "lab exec" && (!hasShell || shell.NeedsTerminal(words))
+	interactive := name == "lab exec" && (shell == nil || shell.NeedsTerminal(words))
 	return c.runDdsctl(name, act.Act{Args: words, Terminal: onTerminal || interactive || name == "lab shell"})
 }
 

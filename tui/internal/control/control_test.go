@@ -85,7 +85,8 @@ func (*fakeLab) Keep(format.Experiment, experiment.Entry) {}
 
 type fakeSource struct{ lab *fakeLab }
 
-func (s fakeSource) Controls() trylist.Controls { return s.lab }
+func (s fakeSource) Controls() port.Controls  { return s.lab }
+func (fakeSource) Recording() *port.Recording { return nil }
 
 func (s fakeSource) LastEdit() (undo *trylist.Change, failed bool) {
 	if s.lab.edited {

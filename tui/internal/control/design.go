@@ -28,7 +28,7 @@ type Design struct {
 	feed     *feed.Feed
 	screen   *screen.Screen
 	home     port.Home
-	controls trylist.Controls // nil for a replay and an attached project
+	controls port.Controls    // nil for a replay and an attached project
 	drafts   []*trylist.Draft // the files that the user has opened
 	lastEdit lastEdit
 	earlier  []pastDesign
@@ -44,11 +44,6 @@ type pastDesign struct {
 	until time.Time
 }
 
-// controlledSource is the Source of a lab whose design can be changed.
-type controlledSource interface {
-	Controls() trylist.Controls
-}
-
 // NewDesign returns the design of a lab. It is empty until Use has found controls.
 func NewDesign(ctx context.Context, a *Actions, f *feed.Feed, s *screen.Screen, home port.Home) *Design {
 	d := &Design{ctx: ctx, actions: a, feed: f, screen: s, home: home}
@@ -59,12 +54,13 @@ func NewDesign(ctx context.Context, a *Actions, f *feed.Feed, s *screen.Screen, 
 // Use takes the controls of a source, and reports whether it has any.
 func (d *Design) Use(source port.Source) bool {
 	d.findLastEdit(source)
-	controlled, ok := source.(controlledSource)
-	if ok {
-		d.controls = controlled.Controls()
-		d.Setup = d.controls.Setup()
+	controls := source.Controls()
+	if controls == nil {
+		return false
 	}
-	return ok
+
+	d.controls, d.Setup = controls, controls.Setup()
+	return true
 }
 
 // Replay takes the setups of a recording. Each is on display until its time, and the last one from then on.
@@ -73,10 +69,7 @@ func (d *Design) Replay(past []pastDesign) {
 }
 
 // Bench returns the means to run trials, and false if the lab has none.
-func (d *Design) Bench() (action.Bench, bool) {
-	bench, ok := d.controls.(action.Bench)
-	return bench, ok
-}
+func (d *Design) Bench() (port.Bench, bool) { return d.controls, d.Changeable() }
 
 // Changeable reports whether the lab has controls. The methods that change the design need them.
 func (d *Design) Changeable() bool { return d.controls != nil }

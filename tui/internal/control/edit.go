@@ -82,11 +82,6 @@ func (d *Design) ApplySaved() tea.Cmd {
 	return nil
 }
 
-// editableSource is the Source of a lab that knows its last edit, even if that has made its files unreadable.
-type editableSource interface {
-	LastEdit() (undo *trylist.Change, failed bool)
-}
-
 // lastEdit is the lab's last edit, whichever dashboard has made it.
 type lastEdit struct {
 	undo   *trylist.Change // nil if there is none
@@ -95,12 +90,7 @@ type lastEdit struct {
 
 // findLastEdit takes the last edit of a source, and points to one that has failed before the lab was opened.
 func (d *Design) findLastEdit(source port.Source) {
-	editable, ok := source.(editableSource)
-	if !ok {
-		return
-	}
-
-	undo, failed := editable.LastEdit()
+	undo, failed := source.LastEdit()
 	d.lastEdit = lastEdit{undo, failed}
 	if failed && d.feed.Seen().IsZero() {
 		d.screen.Note = "press u to " + undo.Command + ", which has failed"

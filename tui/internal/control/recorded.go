@@ -21,22 +21,17 @@ type recording struct {
 	opened bool // the first frame has been shown
 }
 
-// triedSource is a Source that may replay the recording of an experiment.
-type triedSource interface {
-	Experiment() *experiment.Recorded
-}
-
 // leadIn is how much of the lab before a recorded failure is played.
 const leadIn = time.Second
 
 // Use takes the recorded experiment of a source or, without one, the rows that were kept for the design.
 func (t *Trials) Use(source port.Source) {
-	tried, ok := source.(triedSource)
-	if !ok || tried.Experiment() == nil {
+	played := source.Recording()
+	if played == nil || played.Tried == nil {
 		t.load()
 		return
 	}
-	r := &recording{Recorded: tried.Experiment(), shown: -1}
+	r := &recording{Recorded: played.Tried, shown: -1}
 	t.recording = r
 
 	s := trylist.Setup{About: r.About, Variants: r.Variants, Experiments: []format.Experiment{r.Experiment}}

@@ -14,11 +14,9 @@ import (
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/judge/queues"
-	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 	"github.com/ddsctl/ddsctl/tui/history"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/pane"
-	"github.com/ddsctl/ddsctl/tui/record"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
 
@@ -65,8 +63,11 @@ func New(ctx context.Context, s *port.Session, now func() time.Time, past *Past)
 		f.markGap(past.seen)
 	}
 
-	if replay, _ := ReplayOf(s.Source); replay != nil {
-		f.timeline.all, f.timeline.replay = replay.Recorded, replay
+	if s.Source == nil { // there is no lab
+		return f
+	}
+	if played := s.Source.Recording(); played != nil {
+		f.timeline.all, f.timeline.replay = played.Recorded, &played.Replay
 	}
 	return f
 }
@@ -169,20 +170,3 @@ func (f *Feed) Ended() bool { return f.ended }
 
 // Seen returns when the last Snapshot arrived, or zero before the first one.
 func (f *Feed) Seen() time.Time { return f.seen }
-
-// lessonSource is a Source that replays the recording of a lesson.
-type lessonSource interface {
-	Lesson() (record.Replay, []moment.Played)
-}
-
-// ReplayOf returns the recording that a Source plays, or nil, and the steps of its lesson.
-func ReplayOf(source port.Source) (*record.Replay, []moment.Played) {
-	switch source := source.(type) {
-	case record.Replay:
-		return &source, nil
-	case lessonSource:
-		replay, steps := source.Lesson()
-		return &replay, steps
-	}
-	return nil, nil
-}

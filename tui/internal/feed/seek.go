@@ -9,6 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 	"github.com/ddsctl/ddsctl/tui/history"
+	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
@@ -41,7 +42,7 @@ func (f *Feed) Toggle() tea.Cmd {
 		return nil
 	}
 
-	rest := *t.replay
+	rest := port.Recording{Replay: *t.replay}
 	rest.Recorded = t.all[len(t.shown):]
 	f.watch.stop()
 	t.paused, f.ended, f.watch = false, false, startWatch(f.ctx, f.Session, rest)

@@ -86,11 +86,17 @@ func Open(services Services, s *port.Session, left Left) *Lab {
 
 // Describe takes what a source knows besides its Snapshots: the lab's design, or what a recording plays.
 func (l *Lab) Describe(source port.Source) {
+	if source == nil { // there is no lab
+		return
+	}
+
 	if l.services.Lessons.Course == nil { // a course changes its labs itself
 		l.Design.Use(source)
 	}
 	l.Trials.Use(source)
-	_, l.Recorded.Steps = feed.ReplayOf(source)
+	if played := source.Recording(); played != nil {
+		l.Recorded.Steps = played.Steps
+	}
 }
 
 // Close stops following the lab. Its jobs and its lesson go on.

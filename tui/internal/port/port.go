@@ -5,18 +5,12 @@ package port
 import (
 	"context"
 	"io"
-	"iter"
 	"os/exec"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
-
-// Source returns the Snapshots of a lab until the context ends or an error occurs.
-type Source interface {
-	Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error]
-}
 
 // Logs returns the log lines of a lab's nodes until the context ends, starting with the most recent existing ones.
 type Logs interface {
@@ -38,20 +32,15 @@ type Commander interface {
 	Terminal(lab string, args []string) *exec.Cmd
 	// Complete returns possible completions of the last argument.
 	Complete(ctx context.Context, lab string, args []string) []string
-}
-
-// Shell is a Commander that also runs the command lines of guides, which call other programs, too.
-type Shell interface {
-	Shell(ctx context.Context, lab, line string, out io.Writer) error
-}
-
-// UserShell is a Commander that also runs other programs. Unlike a lab's commands, the user's own need no trust.
-type UserShell interface {
-	// IsTool reports whether a word is a program that labs use, such as curl.
-	IsTool(word string) bool
 	// NeedsTerminal reports whether the command of `lab exec` reads keys.
 	NeedsTerminal(args []string) bool
+
+	// Shell runs a command line of a guide, which may call other programs, too.
+	Shell(ctx context.Context, lab, line string, out io.Writer) error
+	// RunTyped is like Shell for a line that the user has typed. Unlike a lab's commands, it needs no trust.
 	RunTyped(ctx context.Context, lab, line string, out io.Writer) error
+	// IsTool reports whether a word is a program that labs use, such as curl.
+	IsTool(word string) bool
 }
 
 // Home provides the labs.
@@ -94,12 +83,4 @@ type Session struct {
 	Named bool
 	// Replay is set if the Snapshots come from a recording.
 	Replay bool
-}
-
-// Silent is a Source that never returns a Snapshot and does not end.
-type Silent struct{}
-
-// Snapshots waits until the context ends.
-func (Silent) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
-	return func(func(telemetry.Snapshot, error) bool) { <-ctx.Done() }
 }
