@@ -95,13 +95,13 @@ func (w *world) time() time.Time {
 }
 
 func (w *world) Shell(ctx context.Context, lab, line string, out io.Writer) error {
-	args, _ := act.Split(line)
+	args, _ := act.Args(line)
 	return w.Run(ctx, lab, args, out)
 }
 
 // elsewhere runs a command as if in another terminal.
 func (w *world) elsewhere(line string) error {
-	args, _ := act.Split(line)
+	args, _ := act.Args(line)
 	return w.execute(args)
 }
 

@@ -12,7 +12,6 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/mattn/go-shellwords"
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 
@@ -22,6 +21,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/lib/shellword"
 )
 
 // documents are the texts that tell people what to type.
@@ -55,6 +55,10 @@ var (
 	spanned = regexp.MustCompile("`(ddsctl [^`]+)`")
 	// remark matches an explanation after a command, separated by spaces.
 	remark = regexp.MustCompile(`\s+#\s.*$|\s{3,}.*$`)
+	// substitution matches a command whose output is an argument.
+	substitution = regexp.MustCompile(`\$\([^)]*\)`)
+	// firstCommand matches a line up to its first operator or redirection outside quotes.
+	firstCommand = regexp.MustCompile(`^((?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|.)*?)(?:\s\d>|[;&|<>]|$)`)
 )
 
 // callsOf returns the ddsctl command lines in a document: lines to type, which are indented or fenced, and code within
@@ -89,10 +93,11 @@ func callsIn(t *testing.T, line string, typed bool) []call {
 		if strings.HasSuffix(line[:start], "(") { // $(ddsctl ...)
 			rest, _, _ = strings.Cut(rest, ")")
 		}
-		parser := shellwords.NewParser()
-		words, err := parser.Parse(rest)
+		rest = substitution.ReplaceAllString(rest, "$$OUTPUT")
+		first := firstCommand.FindStringSubmatch(rest)
+		words, err := shellword.Split(first[1])
 		require.NoError(t, err, line)
-		calls = append(calls, call{args: words[1:], alone: start == 0 && parser.Position < 0, typed: typed})
+		calls = append(calls, call{args: words[1:], alone: start == 0 && first[1] == rest, typed: typed})
 	}
 	return calls
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/version"
+	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
 // newManualCommand generates the manual pages that packages install. It is meant for packagers and hidden in the help.
@@ -24,7 +25,7 @@ func newManualCommand(con *console.Console) *cobra.Command {
 			if err != nil {
 				return fmt.Errorf("write the manual: %w", err)
 			}
-			con.Say("wrote %s to %s", console.Count(pages, "page"), args[0])
+			con.Say("wrote %s to %s", plural.Count(pages, "page"), args[0])
 			return nil
 		},
 	}

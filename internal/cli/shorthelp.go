@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
 // rareFlags lists the flags that -h leaves out, for a command and its subcommands. They are not hidden: --help, the
@@ -59,7 +60,7 @@ func shortHelp(cmd *cobra.Command, width int) string {
 	usual, rare := splitFlags(cmd)
 	more := "prints the whole help."
 	if len(rare) > 0 {
-		more = "prints the whole help, with " + console.Count(len(rare), "more flag") + "."
+		more = "prints the whole help, with " + plural.Count(len(rare), "more flag") + "."
 	}
 	return first + "\n\n" + synopsis(cmd) + section("Flags", flagLines(cmd.LocalFlags(), usual, width)) +
 		fmt.Sprintf("\n\"%s --help\" %s\n", cmd.CommandPath(), more)

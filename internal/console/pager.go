@@ -14,7 +14,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/ddsctl/ddsctl/internal/console/output"
-	"github.com/ddsctl/ddsctl/lib/quote"
+	"github.com/ddsctl/ddsctl/lib/shellword"
 	"github.com/ddsctl/ddsctl/lib/terminal"
 )
 
@@ -86,5 +86,6 @@ func pagerCommand() []string {
 	if _, err := exec.LookPath(chosen); err == nil { // its path may contain spaces
 		return []string{chosen}
 	}
-	return quote.Split(chosen)
+	words, _ := shellword.Split(chosen) // without words, there is no pager
+	return words
 }

@@ -3,11 +3,11 @@ package console
 import (
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 )
 
 // Widths in a table, in columns of the terminal.
@@ -71,7 +71,7 @@ func wrapLast(rows output.Rows) output.Rows {
 			continue
 		}
 		left := row[:last]
-		for _, line := range Wrap(row[last], room) {
+		for _, line := range wordwrap.Paragraph(row[last], room) {
 			wrapped = append(wrapped, slices.Concat(left, []string{line}))
 			left = make([]string, last)
 		}
@@ -94,21 +94,4 @@ func lastColumn(rows output.Rows) (room, needed int) {
 		room -= width + columnGap
 	}
 	return room, widths[len(widths)-1]
-}
-
-// Wrap breaks a text into lines of at most width columns: between words, and inside a word that is longer.
-func Wrap(text string, width int) []string {
-	var lines []string
-	line := ""
-	for word := range strings.FieldsSeq(text) {
-		switch {
-		case line == "":
-			line = word
-		case ansi.StringWidth(line+" "+word) <= width:
-			line += " " + word
-		default:
-			lines, line = append(lines, line), word
-		}
-	}
-	return strings.Split(ansi.Hardwrap(strings.Join(append(lines, line), "\n"), width, true), "\n")
 }

@@ -11,14 +11,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
-// Plural returns the form that fits the number.
-func Plural(n int, single, many string) string {
-	if n == 1 {
-		return single
-	}
-	return many
-}
-
 // Points formats points without trailing zeros.
 func Points(v float64) string {
 	return strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("%.2f", v), "0"), ".")
@@ -32,14 +24,6 @@ func ShortID(id string) string {
 
 // Seconds formats a duration for people.
 func Seconds(d time.Duration) string { return fmt.Sprintf("%.1f s", d.Seconds()) }
-
-// Count returns a number with its noun, such as "2 faults".
-func Count(n int, thing string) string {
-	if n == 1 {
-		return "1 " + thing
-	}
-	return fmt.Sprintf("%d %ss", n, thing)
-}
 
 // ClockTime formats a time of today.
 func ClockTime(t time.Time) string { return t.Local().Format("15:04:05") }

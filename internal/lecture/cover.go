@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
+	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
 // cover is a slide in front of the item. An open vote stays open behind it.
@@ -149,7 +149,7 @@ func (l *lecture) invitation() slide.Slide {
 		reach = "Phones cannot reach this address: see `--listen` and `--url`."
 	}
 	notes := fmt.Sprintf("Votes are anonymous, and give no points.\n\n**%s connected**\n\n---\n\n%s\n\n"+
-		"These slides in a browser: `%s`", console.Count(l.hall.Present(), "phone"), reach, l.projector)
+		"These slides in a browser: `%s`", plural.Count(l.hall.Present(), "phone"), reach, l.projector)
 
 	switch p := l.item().part; {
 	case len(p.changed) > 0:

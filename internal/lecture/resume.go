@@ -16,6 +16,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/lecture/web"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
@@ -189,7 +190,7 @@ func (l *lecture) offerToResume(ctx context.Context, con *console.Console) error
 		l.owned = append(l.owned, l.parts[0].lab.Project.Name)
 	}
 	con.Say("the lecture of %s stopped at %q, with %s.", s.Time.Local().Format("2 January, 15:04"),
-		l.items[s.Position.At].Title, console.Count(len(s.Ballots.Votes), "voter"))
+		l.items[s.Position.At].Title, plural.Count(len(s.Ballots.Votes), "voter"))
 
 	const question = "Resume it at the same addresses?"
 	var agreed bool

@@ -8,13 +8,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/lecture/poll"
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
 	"github.com/ddsctl/ddsctl/internal/lecture/web"
 	"github.com/ddsctl/ddsctl/labs/guidetext"
 	"github.com/ddsctl/ddsctl/lib/draw/card"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
 // publish tells the phones what to show, and marks the lecture as changed.
@@ -110,7 +110,7 @@ func (l *lecture) status() (string, cell.Ink) {
 	case l.isTyping():
 		return "Your prediction: " + l.typed + "_", cell.Accent
 	case it.isVoting():
-		return fmt.Sprintf("The %s is open: %s", poll.RoundNames[it.Round], console.Count(votes, "vote")), cell.Accent
+		return fmt.Sprintf("The %s is open: %s", poll.RoundNames[it.Round], plural.Count(votes, "vote")), cell.Accent
 	case it.Phase == counted && !l.alone && it.isAnswered():
 		return "The vote stays closed, because the room knows the answer. v reopens it.", cell.Dim
 	case it.Phase == counted && !l.alone && votes == 0:

@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/plan"
@@ -43,7 +44,7 @@ func (p Place) abandoned(s engine.State, interrupted bool) string {
 	case runningNodes > 0:
 		return ""
 	case nodes > 0 && runningHelpers == 0:
-		return fmt.Sprintf("no container of the lab is running: %s", plural(nodes+helpers, "container"))
+		return fmt.Sprintf("no container of the lab is running: %s", plural.Count(nodes+helpers, "container"))
 	case nodes > 0 && interrupted:
 		return "starting the lab was interrupted, and none of its nodes is running"
 	case nodes > 0:
@@ -68,13 +69,6 @@ func removable(s engine.State) engine.State {
 	})
 
 	return own
-}
-
-func plural(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }
 
 func removeFiles(paths []string) error {

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/ready"
@@ -177,12 +178,8 @@ func (r Result) Summary() string {
 	for _, change := range []plan.Change{plan.Created, plan.Recreated, plan.Started, plan.Restarted, plan.Resumed, plan.Removed} {
 		var things []string
 		for _, kind := range []string{"container", "network", "volume"} {
-			switch n := len(r.names(kind, change)); n {
-			case 0:
-			case 1:
-				things = append(things, "1 "+kind)
-			default:
-				things = append(things, fmt.Sprintf("%d %ss", n, kind))
+			if n := len(r.names(kind, change)); n > 0 {
+				things = append(things, plural.Count(n, kind))
 			}
 		}
 		if len(things) > 0 {

@@ -1,11 +1,12 @@
 package curve
 
 import (
-	"github.com/charmbracelet/x/ansi"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/draw/card"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/chart"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 	"github.com/ddsctl/ddsctl/scenarios/figure"
 )
 
@@ -54,7 +55,7 @@ func (r Recorded) Card() *card.Card {
 func (r Recorded) Text(width int) string {
 	text := chart.Canvas(r.charts(), width).Encode(&cell.Palette{Plain: true})
 	if note := r.Note(); note != "" {
-		text += "\n" + ansi.Wrap(note, width, "")
+		text += "\n" + strings.Join(wordwrap.Text(note, width), "\n")
 	}
 	return text
 }

@@ -29,7 +29,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/lib/hint"
-	"github.com/ddsctl/ddsctl/lib/quote"
+	"github.com/ddsctl/ddsctl/lib/shellword"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -60,7 +60,7 @@ type System struct {
 // requests, heal fails the test if the traffic has shown that it cannot work, for example because of TLS.
 func (s *System) Inject(words string) (heal func()) {
 	s.t.Helper()
-	spec, err := fault.Parse(quote.Split(words))
+	spec, err := parseFault(words)
 	s.must("inject "+words, err)
 	s.must("inject "+words, helper.Configure(s.ctx, s.engine, s.lab.Project)) // the test may have started more containers
 	faults, err := s.lab.Inject(s.ctx, spec)
@@ -77,6 +77,14 @@ func (s *System) Inject(words string) (heal func()) {
 		s.must("inject "+words, refusal(healed))
 		s.t.Logf("ddstest: healed %s", words)
 	}
+}
+
+func parseFault(line string) (fault.Spec, error) {
+	words, err := shellword.Split(line)
+	if err != nil {
+		return fault.Spec{}, err
+	}
+	return fault.Parse(words)
 }
 
 // Hits returns the number of requests that the active faults on requests have affected so far. Check it, because a test

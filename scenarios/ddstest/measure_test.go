@@ -9,8 +9,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/lib/quote"
-	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 )
@@ -62,16 +60,17 @@ func TestAConditionIsMetOnlyByWhatWasMeasuredAfterTheCall(t *testing.T) {
 
 func TestAFaultCanBeCopiedFromACommandLine(t *testing.T) {
 	for _, text := range []string{"delay api->db --delay 200ms", "delay  'api->db' --delay=200ms"} {
-		spec, err := fault.Parse(quote.Split(text))
+		spec, err := parseFault(text)
 		require.NoError(t, err)
 		require.Equal(t, []string{"api->db"}, spec.Targets)
 		require.Equal(t, "200ms", spec.Params["delay"])
 	}
-	words := quote.Split(`request api->db --action error --operation 'POST /charge' --body='{"why": "full"}'`)
-	spec, err := fault.Parse(words)
+	spec, err := parseFault(`request api->db --action error --operation 'POST /charge' --body='{"why": "full"}'`)
 	require.NoError(t, err)
 	require.Equal(t, "POST /charge", spec.Params["operation"])
 	require.JSONEq(t, `{"why": "full"}`, spec.Params["body"])
-	_, err = fault.Parse(quote.Split(""))
+	_, err = parseFault("")
 	require.Error(t, err)
+	_, err = parseFault("request api->db --action error --operation 'POST /charge")
+	require.ErrorContains(t, err, "missing closing quote")
 }

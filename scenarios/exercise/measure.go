@@ -9,6 +9,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/mean"
 	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
 )
 
@@ -142,15 +143,7 @@ func (c *collector) changed(since time.Time) bool {
 // more than chance explains.
 func unlike(rates []float64, rate float64) bool {
 	seconds := float64(len(rates)) / 2
-	return math.Abs(mean(rates)-rate) > 0.1*rate && impact.CountsDiffer(mean(rates)*seconds, rate*seconds, 1)
-}
-
-func mean(values []float64) float64 {
-	sum := 0.0
-	for _, v := range values {
-		sum += v
-	}
-	return sum / float64(len(values))
+	return math.Abs(mean.Of(rates)-rate) > 0.1*rate && impact.CountsDiffer(mean.Of(rates)*seconds, rate*seconds, 1)
 }
 
 // settleOf returns the time between the steps and the sample. There is no default if the steps end with waiting.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/mean"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -94,10 +95,11 @@ func otherRate(w workload.Spec, rate float64, s Sample) string {
 	if w.Arrival.Process == workload.ProcessPoisson {
 		requests += 4 * math.Sqrt(rate*seconds)
 	}
-	if math.Abs(mean(asked)-rate) <= 0.05*rate+requests/seconds {
+	if math.Abs(mean.Of(asked)-rate) <= 0.05*rate+requests/seconds {
 		return ""
 	}
-	return fmt.Sprintf("%s sent %s requests per second instead of %s", w.Name, withUnit(mean(asked), ""), withUnit(rate, ""))
+	return fmt.Sprintf("%s sent %s requests per second instead of %s",
+		w.Name, withUnit(mean.Of(asked), ""), withUnit(rate, ""))
 }
 
 // otherFault describes a fault that the sample lacks: one on a node that is a parameter, or one with a delay.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/lib/mean"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 )
@@ -256,11 +257,7 @@ func (c call) fold(function string, samples []telemetry.Snapshot) (value float64
 		}
 		return sum, time.Time{}, true
 	default: // avg
-		sum := 0.0
-		for _, v := range values {
-			sum += v
-		}
-		return sum / float64(len(values)), time.Time{}, true
+		return mean.Of(values), time.Time{}, true
 	}
 }
 

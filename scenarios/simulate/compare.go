@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/lib/mean"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
@@ -38,7 +39,7 @@ func Compare(simulated, measured record.Record, within float64) ([]Comparison, e
 		sum  func([]float64) float64
 		of   func(telemetry.Traffic) float64
 	}{
-		{"succeeded", mean, func(t telemetry.Traffic) float64 { return t.Succeeded }},
+		{"succeeded", mean.Of[float64], func(t telemetry.Traffic) float64 { return t.Succeeded }},
 		{"p50", median, func(t telemetry.Traffic) float64 { return t.Latency.P50 }},
 		{"p99", median, func(t telemetry.Traffic) float64 { return t.Latency.P99 }},
 	}
@@ -80,14 +81,6 @@ func over(r record.Record, name string, figure func(telemetry.Traffic) float64) 
 		}
 	}
 	return all, len(all) > 0
-}
-
-func mean(values []float64) float64 {
-	sum := 0.0
-	for _, v := range values {
-		sum += v
-	}
-	return sum / float64(len(values))
 }
 
 func median(values []float64) float64 {

@@ -11,6 +11,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/lib/plural"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -84,7 +86,7 @@ func (w *writer) head(r Report) {
 	if r.Process != "" {
 		load += ", " + r.Process + " arrivals"
 	}
-	connections := plural(r.Connections, "connection") + each(r.Targets)
+	connections := plural.Count(r.Connections, "connection") + each(r.Targets)
 	if r.MaxConnections > r.Connections {
 		connections += fmt.Sprintf(" (max %d)", r.MaxConnections)
 	}
@@ -101,13 +103,6 @@ func each(targets []string) string {
 		return " to each"
 	}
 	return ""
-}
-
-func plural(n int, word string) string {
-	if n == 1 {
-		return "1 " + word
-	}
-	return fmt.Sprintf("%d %ss", n, word)
 }
 
 func (w *writer) requests(r Report) {
@@ -333,29 +328,8 @@ func (w *writer) errors(r Report) {
 	w.text.WriteByte('\n')
 	for _, e := range r.Errors {
 		const before = 35 // columns in front of the example
-		example := wrap(e.Example, max(w.style.Width-before, 20))
+		example := wordwrap.Paragraph(e.Example, max(w.style.Width-before, 20))
 		fmt.Fprintf(&w.text, "%s %9d  %7s  %s\n", pad(w.style.Bad(e.Kind), 14+len(w.style.Bad(e.Kind))-len(e.Kind)), e.Count,
 			numfmt.PrecisePercent(share(e.Count, r.TotalSucceeded+r.TotalFailed)), strings.Join(example, "\n"+strings.Repeat(" ", before)))
 	}
-}
-
-// wrap breaks a text into lines of at most width characters, between words if possible.
-func wrap(text string, width int) []string {
-	lines := []string{""}
-	for _, word := range strings.Fields(text) {
-		last := &lines[len(lines)-1]
-		switch {
-		case *last == "":
-			*last = word
-		case utf8.RuneCountInString(*last)+1+utf8.RuneCountInString(word) <= width:
-			*last += " " + word
-		default:
-			lines = append(lines, word)
-		}
-		for runes := []rune(lines[len(lines)-1]); len(runes) > width; runes = runes[width:] {
-			lines[len(lines)-1] = string(runes[:width])
-			lines = append(lines, string(runes[width:]))
-		}
-	}
-	return lines
 }

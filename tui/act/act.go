@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/ddsctl/ddsctl/lib/quote"
+	"github.com/ddsctl/ddsctl/lib/shellword"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/reqkind"
@@ -54,55 +54,13 @@ func Command(args []string) string {
 	return quote.Words(append([]string{"ddsctl"}, args...)...)
 }
 
-// isEscape reports whether a backslash before rest is an escape. in is the open quotation mark, or 0.
-func isEscape(rest string, in rune) bool {
-	next, _ := utf8.DecodeRuneInString(rest)
-	if in == '"' {
-		return strings.ContainsRune("\"\\$`", next)
-	}
-	return in == 0 && quote.Escapes(next)
-}
-
-// Split splits a command line into words, with quotes and backslashes as in a shell. On Windows, the backslashes of a
-// path need no quotes. It drops a leading "ddsctl".
-func Split(line string) ([]string, error) {
-	var words []string
-	var word strings.Builder
-	in, started, escaped := rune(0), false, false
-	for i, c := range line {
-		switch {
-		case escaped:
-			word.WriteRune(c)
-			escaped = false
-		case c == '\\' && isEscape(line[i+1:], in):
-			escaped, started = true, true
-		case in != 0 && c == in:
-			in = 0
-		case in != 0:
-			word.WriteRune(c)
-		case c == '\'' || c == '"':
-			in, started = c, true
-		case c == ' ' || c == '\t':
-			if started {
-				words = append(words, word.String())
-				word.Reset()
-				started = false
-			}
-		default:
-			word.WriteRune(c)
-			started = true
-		}
-	}
-	if in != 0 {
-		return nil, fmt.Errorf("missing closing quote %c", in)
-	}
-	if started {
-		words = append(words, word.String())
-	}
+// Args returns the arguments in a command line, which may begin with "ddsctl".
+func Args(line string) ([]string, error) {
+	words, err := shellword.Split(line)
 	if len(words) > 0 && words[0] == "ddsctl" {
 		words = words[1:]
 	}
-	return words, nil
+	return words, err
 }
 
 // Lab creates actions for one lab. Name is only set if commands have to name the lab because several are running.

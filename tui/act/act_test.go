@@ -86,14 +86,14 @@ func TestTheFaultsOfARequestSelectTheNextOneLikeIt(t *testing.T) {
 }
 
 func TestTypedWordsAreTakenApartAsAShellDoes(t *testing.T) {
-	words, err := act.Split(`ddsctl fault  inject cut 'a->b' --for "10 s"`)
+	words, err := act.Args(`ddsctl fault  inject cut 'a->b' --for "10 s"`)
 	require.NoError(t, err)
 	require.Equal(t, []string{"fault", "inject", "cut", "a->b", "--for", "10 s"}, words)
-	_, err = act.Split("fault 'x")
+	_, err = act.Args("fault 'x")
 	require.ErrorContains(t, err, "missing closing quote")
 	property.Check(t, func(t *rapid.T) {
 		args := rapid.SliceOf(rapid.StringMatching(`[a-z '"$>|\\-]{1,12}`)).Draw(t, "args")
-		back, err := act.Split(act.Command(args))
+		back, err := act.Args(act.Command(args))
 		require.NoError(t, err)
 		require.Equal(t, append([]string{}, args...), append([]string{}, back...))
 	})
@@ -102,7 +102,7 @@ func TestTypedWordsAreTakenApartAsAShellDoes(t *testing.T) {
 func TestAPathCanBeTypedAsTheSystemWritesIt(t *testing.T) {
 	path := filepath.Join("..", "Users", "ada", "mine")
 	spaced := filepath.Join("My Course", "mine")
-	words, err := act.Split("lab up " + path + ` "` + spaced + `"`)
+	words, err := act.Args("lab up " + path + ` "` + spaced + `"`)
 	require.NoError(t, err)
 	require.Equal(t, []string{"lab", "up", path, spaced}, words)
 }

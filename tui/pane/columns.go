@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 )
 
 // gap separates the columns of a table that a command has printed.
@@ -29,7 +30,7 @@ func fitOutput(lines []string, width int) []string {
 		if n > 1 && slices.ContainsFunc(block, func(l string) bool { return cell.Width(l) > width }) {
 			block = narrowed(block, width)
 		}
-		out = append(out, Wrap(block, width)...)
+		out = append(out, wordwrap.Indented(block, width)...)
 	}
 	return out
 }
@@ -51,7 +52,7 @@ func narrowed(lines []string, width int) []string {
 	for _, row := range rows {
 		first, x := len(out), 0
 		for i, w := range widths {
-			for y, part := range Wrap([]string{row[i]}, w) {
+			for y, part := range wordwrap.Indented([]string{row[i]}, w) {
 				if first+y == len(out) {
 					out = append(out, "")
 				}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/diagram"
 	"github.com/ddsctl/ddsctl/tui/internal/timeplot"
@@ -59,7 +60,7 @@ func Node(r cell.Region, d Data, name string) {
 	words(r, 1, y, head...)
 	y++
 	if reason := d.Strains[name].Reason; reason != "" {
-		for _, line := range Wrap([]string{reason}, r.W-2) {
+		for _, line := range wordwrap.Indented([]string{reason}, r.W-2) {
 			r.Text(1, y, line, cell.In(cell.Plain), r.W-2)
 			y++
 		}

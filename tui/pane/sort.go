@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/lib/mean"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/history"
 )
@@ -19,17 +20,13 @@ var (
 // places all the time.
 const steadySamples = 30
 
-func mean(values []float64) float64 {
-	sum, n := 0.0, 0
-	for _, v := range values {
-		if !math.IsNaN(v) {
-			sum, n = sum+v, n+1
-		}
+// meanOfKnown is -1 if no value is known, so that such figures come last.
+func meanOfKnown(values []float64) float64 {
+	known := slices.DeleteFunc(slices.Clone(values), math.IsNaN)
+	if len(known) == 0 {
+		return -1
 	}
-	if n == 0 {
-		return -1 // unknown figures come last
-	}
-	return sum / float64(n)
+	return mean.Of(known)
 }
 
 // SortNodes sorts nodes by a column: names from A to Z, figures from the highest to the lowest.
@@ -46,7 +43,7 @@ func SortNodes(nodes []telemetry.Node, by string, h *history.History) {
 	means := map[string]float64{} // by node
 	for _, n := range nodes {
 		if past := h.Nodes[n.Name]; past != nil && series != nil {
-			means[n.Name] = mean(series(past).Last(steadySamples))
+			means[n.Name] = meanOfKnown(series(past).Last(steadySamples))
 		}
 	}
 	switch {
@@ -65,7 +62,7 @@ func SortLinks(links []telemetry.Link, by string, h *history.History) {
 	means := map[[2]string]float64{} // by ends, in both directions
 	if by == "TRAFFIC" {
 		for ends, past := range h.Links {
-			means[ends] = mean(past.Last(steadySamples))
+			means[ends] = meanOfKnown(past.Last(steadySamples))
 		}
 	}
 	order := map[string]func(a, b telemetry.Link) int{

@@ -11,6 +11,7 @@ import (
 	_ "time/tzdata" // many machines and containers have no time zones
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
 // Zone returns a time zone by its name, such as Europe/Berlin. Without a name, it returns this machine's zone.
@@ -110,12 +111,9 @@ func From(now, t time.Time) string {
 	case d >= 2*time.Hour:
 		number, unit = int(d/time.Hour), "hour"
 	}
-	words := fmt.Sprintf("%d %ss", number, unit)
-	switch number {
-	case 0:
+	words := plural.Count(number, unit)
+	if number == 0 {
 		words = "less than a minute"
-	case 1:
-		words = "1 " + unit
 	}
 	if t.Before(now) {
 		return words + " ago"

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
 // The pages are in several files: page_login.go for who may see them, page_desk.go for the instructor's overview,
@@ -33,12 +35,7 @@ var pages = sync.OnceValue(func() *template.Template {
 		"share":   share,
 		"apart":   namesApart,
 		"anchor":  func(exercise string) string { return strings.Replace(exercise, "/", ".", 1) },
-		"plural": func(n int, thing string) string {
-			if n == 1 {
-				return thing
-			}
-			return thing + "s"
-		},
+		"plural":  plural.Noun,
 	}).ParseFS(files, "page/*.html"))
 })
 

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/attempts"
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
 
@@ -68,7 +69,7 @@ func Write(con *console.Console, dir string, all []Solution, isDiff bool) error 
 	}
 
 	con.Say("wrote %s of %s to %s",
-		console.Count(written, "file"), console.Count(len(students), "student"), quote.Path(dir))
+		plural.Count(written, "file"), plural.Count(len(students), "student"), quote.Path(dir))
 	return nil
 }
 

@@ -24,6 +24,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/spelling"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
@@ -207,7 +208,8 @@ func sayAttached(con *console.Console, data attachResult) {
 	if data.Source != "" {
 		from = data.Source
 	}
-	con.Say("%s is attached: %s, read from %s", con.PaintErr(data.Name, bold), console.Count(len(data.Services), "service"), from)
+	con.Say("%s is attached: %s, read from %s",
+		con.PaintErr(data.Name, bold), plural.Count(len(data.Services), "service"), from)
 	for _, l := range data.Links {
 		port := ""
 		if l.Port != 0 {
@@ -313,7 +315,8 @@ func completeOthers(ws *workspace.Workspace) cobra.CompletionFunc {
 		}
 		var list []cobra.Completion
 		for _, name := range slices.Sorted(maps.Keys(others)) {
-			list = append(list, cobra.CompletionWithDesc(name, "Compose project, "+console.Count(len(others[name].Containers), "container")))
+			list = append(list, cobra.CompletionWithDesc(name,
+				"Compose project, "+plural.Count(len(others[name].Containers), "container")))
 		}
 		return list, cobra.ShellCompDirectiveNoFileComp
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
+	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
 type classAcceptOptions struct {
@@ -109,9 +110,9 @@ func (o classAcceptOptions) acceptExercises(ctx context.Context, con *console.Co
 		case len(rows) == 1 && o.undo:
 			con.Say("%s: %s is no longer accepted", rows[0].Name, name)
 		case o.undo:
-			con.Say("%s is no longer accepted for %s", name, console.Count(len(rows), "student"))
+			con.Say("%s is no longer accepted for %s", name, plural.Count(len(rows), "student"))
 		case len(rows) != 1:
-			con.Say("%s is accepted for %s", name, console.Count(len(rows), "student"))
+			con.Say("%s is accepted for %s", name, plural.Count(len(rows), "student"))
 		default:
 			if err := sayAccepted(ctx, con, c, rows[0], name); err != nil {
 				return err

@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
 
@@ -45,7 +46,7 @@ func sayEntries(con *console.Console, data, noun string, entries []class.Attenti
 	if data != classData() {
 		flag = " --data " + quote.Path(data)
 	}
-	con.Say("%s %s your attention:", console.Count(len(entries), noun), console.Plural(len(entries), "needs", "need"))
+	con.Say("%s %s your attention:", plural.Count(len(entries), noun), plural.Form(len(entries), "needs", "need"))
 	for _, e := range entries {
 		con.Say("\n%s: %s", cmp.Or(e.Name, "no known student"), e.What)
 		var names []string

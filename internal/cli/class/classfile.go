@@ -21,6 +21,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/overwrite"
 	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
@@ -70,7 +71,7 @@ func (posted classFile) write(con *console.Console, file string) error {
 	}
 	con.Say("wrote %s with %s for %s; post it in your LMS, with these commands:\n"+
 		"  ddsctl class join %s --name 'YOUR NAME'\n  ddsctl class submit      writes the file to hand in",
-		file, console.Count(len(posted.Assignments), "assignment"), console.Count(posted.enrolled, "student"),
+		file, plural.Count(len(posted.Assignments), "assignment"), plural.Count(posted.enrolled, "student"),
 		quote.Path(filepath.Base(file)))
 	return nil
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/internal/console/overwrite"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
 type classExportOptions struct {
@@ -144,7 +145,7 @@ func (o classExportOptions) write(con *console.Console, marks board.Export) erro
 	if err := client.WritePrivate(o.file, text.Bytes()); err != nil {
 		return fmt.Errorf("write the grades: %w", err)
 	}
-	con.Say("wrote the grades of %s to %s", console.Count(len(marks.Students), "student"), o.file)
+	con.Say("wrote the grades of %s to %s", plural.Count(len(marks.Students), "student"), o.file)
 	return nil
 }
 
@@ -199,6 +200,6 @@ func exportEvidence(ctx context.Context, con *console.Console, c *client.Client,
 			written++
 		}
 	}
-	con.Say("wrote %s to %s", console.Count(written, "evidence file"), dir)
+	con.Say("wrote %s to %s", plural.Count(written, "evidence file"), dir)
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/class/gradechange"
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
 // sayChanges tells whose grades have changed, or would change, in a class with some number of students.
@@ -14,11 +15,11 @@ func sayChanges(con *console.Console, changes []gradechange.Change, students int
 	case isTrial && len(changes) == 0:
 		con.Say("no grade would change")
 	case isTrial:
-		con.Say("the grades of %s would change:", console.Count(len(changes), "student"))
+		con.Say("the grades of %s would change:", plural.Count(len(changes), "student"))
 	case len(changes) == 0:
 		con.Say("no grade has changed")
 	default:
-		con.Say("the grades of %s have changed:", console.Count(len(changes), "student"))
+		con.Say("the grades of %s have changed:", plural.Count(len(changes), "student"))
 	}
 	listChanges(con, changes, students)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
 // importReport is what an import has done.
@@ -76,7 +77,7 @@ func (r importReport) sayUnverified(con *console.Console) {
 	}
 	if len(lines) > 0 {
 		con.Say("note: the sender of %s could not be verified, because no LMS has named one student in "+
-			"the file's name:\n%s", console.Count(len(lines), "file"), strings.Join(lines, "\n"))
+			"the file's name:\n%s", plural.Count(len(lines), "file"), strings.Join(lines, "\n"))
 	}
 }
 
@@ -102,7 +103,7 @@ func (r importReport) sayChanges(con *console.Console, isTrial bool) {
 		sayChanges(con, changes, len(r.after.Students), isTrial)
 		return
 	}
-	students := console.Count(len(changes), "student")
+	students := plural.Count(len(changes), "student")
 	hasNewWork := map[string]bool{}
 	for _, f := range r.files {
 		hasNewWork[f.Name] = hasNewWork[f.Name] || f.Outcome == intake.Imported

@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
 
@@ -133,5 +134,5 @@ func gainsAndLosses(report class.Regraded) string {
 			gains++
 		}
 	}
-	return fmt.Sprintf("%s up, %d down", console.Count(gains, "grade"), len(report.Changes)-gains)
+	return fmt.Sprintf("%s up, %d down", plural.Count(gains, "grade"), len(report.Changes)-gains)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
 
@@ -45,7 +46,7 @@ func (r rosterChange) rename(ctx context.Context, old, names []string) error {
 func (r rosterChange) remove(ctx context.Context, names []string) error {
 	rows, err := r.view.AllNamed(names)
 	for _, row := range rows {
-		work := console.Count(row.Submissions, "submission")
+		work := plural.Count(row.Submissions, "submission")
 		agreed, err := r.agreed(ctx, fmt.Sprintf("remove %s and everything they submitted (%s)?", row.Name, work))
 		if err != nil {
 			return err

@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
@@ -76,13 +77,14 @@ func showStatus(ctx context.Context, con *console.Console, m client.Member) erro
 	}
 	m, marks, err := ownMarks(ctx, con, m)
 	if err != nil {
-		con.Say("%s in %s; %s on this disk", m.Name, m.Class, console.Count(waiting, "waiting submission"))
+		con.Say("%s in %s; %s on this disk", m.Name, m.Class, plural.Count(waiting, "waiting submission"))
 		return err
 	}
 	status := classStatus{Class: m.Class, Name: m.Name, ID: m.ID, Server: m.Server, Auto: !m.ByHand, Waiting: waiting, Marks: marks}
 	con.Say("%s in %s, at %s; automatic submission is %s", m.Name, m.Class, m.Server, onOff(status.Auto))
 	if waiting > 0 {
-		con.Say("%d %s on this disk; `ddsctl class submit` sends them", waiting, console.Plural(waiting, "submission is waiting", "submissions are waiting"))
+		con.Say("%d %s on this disk; `ddsctl class submit` sends them",
+			waiting, plural.Form(waiting, "submission is waiting", "submissions are waiting"))
 	}
 	return printStatus(con, status)
 }
@@ -193,7 +195,7 @@ func restoreProgress(ctx context.Context, con *console.Console, m client.Member)
 		}
 	}
 	if restored > 0 {
-		con.Say("restored your progress in %s; see `ddsctl exercise progress`", console.Count(restored, "exercise"))
+		con.Say("restored your progress in %s; see `ddsctl exercise progress`", plural.Count(restored, "exercise"))
 	}
 	return nil
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
 // submitTimeout limits a single attempt to reach the class server.
@@ -122,7 +123,8 @@ func saySubmitted(con *console.Console, m client.Member, q outbox.Queue, sent []
 		return failure
 	case failure != nil && result.Waiting > 0:
 		con.Say("could not reach %s: %v", m.Class, failure)
-		con.Say("%d %s on this disk; run `ddsctl class submit` again to send them", result.Waiting, console.Plural(result.Waiting, "submission is waiting", "submissions are waiting"))
+		con.Say("%d %s on this disk; run `ddsctl class submit` again to send them",
+			result.Waiting, plural.Form(result.Waiting, "submission is waiting", "submissions are waiting"))
 		con.Say("if your instructor takes files, `ddsctl class submit --file work.ddsctl` writes one to hand in")
 		return exit.Status(exit.Failed)
 	case errors.As(failure, new(member.UnreachedError)):

@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/leftover"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
@@ -80,7 +81,7 @@ func doctorFix(ctx context.Context, ws *workspace.Workspace, o fixOptions) error
 	}
 	progress.Close()
 	if err == nil {
-		ws.Say("removed %s", console.Count(len(result.Removed), "leftover"))
+		ws.Say("removed %s", plural.Count(len(result.Removed), "leftover"))
 	}
 	return err
 }

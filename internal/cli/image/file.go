@@ -9,6 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/implement"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/workspace/offline"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
 
@@ -47,7 +48,7 @@ The file is for this version of ddsctl, and for this engine's architecture.`,
 				return err
 			}
 			ws.Say("wrote %s for %s to %s; `ddsctl image import %s` loads them",
-				console.Count(len(c.Images), "image"), c.Arch, file, quote.Path(file))
+				plural.Count(len(c.Images), "image"), c.Arch, file, quote.Path(file))
 			return printContents(ws.Console, c)
 		},
 	}
@@ -72,7 +73,7 @@ trust.`,
 			if err != nil {
 				return err
 			}
-			ws.Say("imported %s", console.Count(len(c.Images), "image"))
+			ws.Say("imported %s", plural.Count(len(c.Images), "image"))
 			return printContents(ws.Console, c)
 		},
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/workspace/preflight"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/spelling"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/supply"
@@ -137,7 +138,7 @@ func imageBuild(ctx context.Context, ws *workspace.Workspace, o imageBuildOption
 		if err != nil {
 			return err
 		}
-		ws.Say("removed %s", console.Count(removed, "replaced image"))
+		ws.Say("removed %s", plural.Count(removed, "replaced image"))
 	}
 	built, rows := []imageBuilt{}, [][]string{}
 	for _, r := range requests {

@@ -4,8 +4,8 @@ import (
 	"context"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
 
@@ -32,7 +32,7 @@ func deletesVolumes(ctx context.Context, ws *workspace.Workspace, o downOptions,
 		return false, nil
 	}
 
-	ws.Say("%s keeps its data in %s:", lab.Name, console.Count(len(volumes), "volume"))
+	ws.Say("%s keeps its data in %s:", lab.Name, plural.Count(len(volumes), "volume"))
 	for _, v := range volumes {
 		ws.Say("  %s", describe(v))
 	}

@@ -21,6 +21,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/diag"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -266,11 +267,11 @@ func labLint(ctx context.Context, con *console.Console, dirs []string, o workspa
 		return err
 	}
 	if errors > 0 || strict && warnings > 0 {
-		con.Say("%s, %s in %s", console.Count(errors, "error"), console.Count(warnings, "warning"), lintSubject(dirs))
+		con.Say("%s, %s in %s", plural.Count(errors, "error"), plural.Count(warnings, "warning"), lintSubject(dirs))
 		return exit.Status(exit.Unmet)
 	}
 	if warnings > 0 {
-		con.Say("no errors, %s in %s", console.Count(warnings, "warning"), lintSubject(dirs))
+		con.Say("no errors, %s in %s", plural.Count(warnings, "warning"), lintSubject(dirs))
 	} else {
 		con.Say("no problems found in %s", lintSubject(dirs))
 	}

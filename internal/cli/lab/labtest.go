@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/labtest"
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -142,7 +143,7 @@ func labTest(ctx context.Context, ws *workspace.Workspace, dir string, options l
 		report.Lab, count[expect.Holds], count[expect.Fails], count[expect.Unknown])
 	if notStarted > 0 {
 		ws.Say("%s only kept the lab from starting, which tests no check and needs no fix",
-			console.Count(notStarted, "more saboteur"))
+			plural.Count(notStarted, "more saboteur"))
 	}
 	return exit.UnmetUnless(report.Passed)
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/course"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 )
 
 // minSummaryWidth keeps a summary readable on a terminal that is too narrow for the list.
@@ -41,7 +42,7 @@ func printByChapter(con *console.Console, entries []labs.Entry) error {
 		fmt.Fprintln(&b, con.Paint(heading, lipgloss.NewStyle().Bold(true)))
 		for _, e := range byHeading[heading] {
 			name, summary := markedName(e), summaryOf(e, firstSentence(e.Summary))
-			for _, line := range console.Wrap(output.Plain(summary), summaryWidth) {
+			for _, line := range wordwrap.Paragraph(output.Plain(summary), summaryWidth) {
 				fmt.Fprintf(&b, "%-*s%s\n", nameWidth, name, line)
 				name = ""
 			}

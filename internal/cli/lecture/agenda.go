@@ -8,7 +8,9 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/internal/lecture"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 )
 
 const (
@@ -36,7 +38,7 @@ func printAgenda(con *console.Console, plan lecture.Plan) error {
 
 	n.paragraph(fmt.Sprintf("About %d minutes for %s. That allows %d minutes for the votes and the discussion "+
 		"of a question, %d for anything else, and the time of each run.",
-		plan.Minutes, console.Count(questions, "question"), lecture.QuestionMinutes, lecture.TalkMinutes))
+		plan.Minutes, plural.Count(questions, "question"), lecture.QuestionMinutes, lecture.TalkMinutes))
 	return nil
 }
 
@@ -77,7 +79,7 @@ func (n notes) entry(e lecture.Entry, start int) {
 }
 
 func (n notes) paragraph(text string) {
-	n.con.Tell("%s", strings.Join(console.Wrap(text, n.width), "\n"))
+	n.con.Tell("%s", strings.Join(wordwrap.Paragraph(text, n.width), "\n"))
 }
 
 // field prints a text beside its label, and nothing if it is empty.
@@ -86,7 +88,7 @@ func (n notes) field(label, text string) {
 		if strings.TrimSpace(paragraph) == "" {
 			continue
 		}
-		for _, line := range console.Wrap(paragraph, max(n.width-labelWidth, minTextWidth)) {
+		for _, line := range wordwrap.Paragraph(paragraph, max(n.width-labelWidth, minTextWidth)) {
 			n.con.Tell("%-*s%s", labelWidth, "  "+label, line)
 			label = ""
 		}

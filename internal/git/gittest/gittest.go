@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/lib/quote"
+	"github.com/ddsctl/ddsctl/lib/shellword"
 )
 
 // Repository is a working tree in a temporary folder. Its methods fail the test if they fail.
@@ -99,7 +99,9 @@ func (r Repository) Follow(advice string) {
 
 	for part := range strings.SplitSeq(advice, "`") {
 		if command, found := strings.CutPrefix(part, "git "); found {
-			r.Git(quote.Split(command)...)
+			args, err := shellword.Split(command)
+			require.NoError(r.T, err)
+			r.Git(args...)
 		}
 	}
 }

@@ -10,10 +10,9 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"charm.land/lipgloss/v2"
-
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/tui"
@@ -62,7 +61,7 @@ func (s *session) sayObjective(o Objective) {
 		s.con.Tell("%s %-*s  %s", sign, column, o.Text, detail)
 		return
 	}
-	detail = strings.ReplaceAll(lipgloss.Wrap(detail, max(width, minDetail), ""), "\n", "\n    ")
+	detail = strings.Join(wordwrap.Text(detail, max(width, minDetail)), "\n    ")
 	s.con.Tell("%s %s\n    %s", sign, o.Text, detail)
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
@@ -207,7 +208,7 @@ func Hint(ctx context.Context, con *console.Console, l *Lab, ex format.Exercise)
 
 	warning := ""
 	if cost := nextHintCost(ex, state); cost > 0 {
-		warning = "; the next one costs " + console.Count(cost, "point")
+		warning = "; the next one costs " + plural.Count(cost, "point")
 	}
 	con.Say("hint %d of %d%s%s", number, len(ex.Hints), paidWords(state), warning)
 	l.Sheet().Submit(ctx, con, false)

@@ -6,9 +6,9 @@ import (
 	"errors"
 
 	"github.com/ddsctl/ddsctl/internal/class/member"
-	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -165,7 +165,7 @@ func (g *Grader) Hint(ctx context.Context, ex format.Exercise) error {
 
 	if cost := nextHintCost(ex, l.Done.Of(ex.ID)); cost > 0 && g.warnedOf != ex.ID {
 		g.warnedOf = ex.ID
-		g.env.Say("the next hint costs %s: enter h again to take it", console.Count(cost, "point"))
+		g.env.Say("the next hint costs %s: enter h again to take it", plural.Count(cost, "point"))
 		return nil
 	}
 	g.warnedOf = ex.ID // each hint ends with the cost of the next one

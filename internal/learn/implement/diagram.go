@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/lib/draw/sequence"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
@@ -56,7 +56,7 @@ func diagram(culprits []culprit, program []string, t recording) sequence.Diagram
 	othersOver := max(len(culprits)+len(others)-room, 0)
 	d.Calls = slices.Concat(callsOf(culprits), others[othersOver:])
 	if omitted := over + othersOver; omitted > 0 {
-		d.Title = "The diagram has no room for " + console.Count(omitted, "more call") + "."
+		d.Title = "The diagram has no room for " + plural.Count(omitted, "more call") + "."
 	}
 	if slices.ContainsFunc(d.Calls, func(c sequence.Call) bool { return strings.HasSuffix(c.Request, unsureMark) }) {
 		d.Title = strings.TrimSpace("A call with" + unsureMark + " may belong to another user's request. " + d.Title)

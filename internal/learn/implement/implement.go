@@ -19,6 +19,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
 
@@ -106,7 +107,7 @@ func (p *Pattern) Checklist() (string, error) {
 	done, err := p.sheet.Load()
 	var b strings.Builder
 	for i, stage := range p.Stages() {
-		points := console.Count(stage.Worth(), "point")
+		points := plural.Count(stage.Worth(), "point")
 		if state := done.Of(stage.ID); state.Passed != nil {
 			points = "✓ " + console.Points(p.sheet.Points(stage, state)) + " of " + points
 		}

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/learn/implement/search"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -66,7 +66,7 @@ func (t *tester) search(
 
 // survived returns the outcome of a search without a violation. It proves too little if most faults did not happen.
 func survived(r search.Result) outcome {
-	o := outcome{verdict: expect.Holds, why: console.Count(r.Tried, "fault")}
+	o := outcome{verdict: expect.Holds, why: plural.Count(r.Tried, "fault")}
 	if len(r.Untried) > 0 {
 		o.why += fmt.Sprintf("; %d more could not be tried, such as: %s", len(r.Untried), r.Untried[0])
 	}
@@ -92,7 +92,7 @@ func causeWords(r search.Result, scripted []string) string {
 		title = fmt.Sprintf("The last of the %d faults before that:", len(texts))
 		texts = texts[len(texts)-shownFaults:]
 	case r.Repeated:
-		title = fmt.Sprintf("Of %s, this was enough to break the rule again:", console.Count(r.Tried, "fault"))
+		title = fmt.Sprintf("Of %s, this was enough to break the rule again:", plural.Count(r.Tried, "fault"))
 	}
 	if r.HeldWithout {
 		title = "Without faults, the rules have held. " + title

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mattn/go-shellwords"
+	"github.com/compose-spec/compose-go/v2/types"
 	"go.yaml.in/yaml/v4"
 
 	"github.com/ddsctl/ddsctl/labs/diag"
@@ -125,7 +125,9 @@ func (s settings) addCommand(at string, command any) {
 func wordsOf(command any) (words []string) {
 	switch c := command.(type) {
 	case string:
-		words, _ = shellwords.Parse(c) // a lab with such a mistake does not start
+		var split types.ShellCommand
+		_ = split.DecodeMapstructure(c) // a lab with such a mistake does not start
+		words = split
 	case []any:
 		for _, word := range c {
 			words = append(words, fmt.Sprint(word))

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
@@ -35,7 +35,7 @@ func Surprises(taken []*labs.Lab) (string, error) {
 	if made == 0 {
 		return "", nil
 	}
-	return fmt.Sprintf("You made %s, and missed %d.\n%s", console.Count(made, "prediction"), wrong, &surprises), nil
+	return fmt.Sprintf("You made %s, and missed %d.\n%s", plural.Count(made, "prediction"), wrong, &surprises), nil
 }
 
 // Tables returns the tables of the lessons' experiments, in Markdown and in the order of the labs.

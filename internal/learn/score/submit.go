@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class/member"
 	"github.com/ddsctl/ddsctl/internal/class/outbox"
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
@@ -81,7 +82,7 @@ func (s Sheet) submitPassed(ctx context.Context, con *console.Console, m client.
 	default:
 		con.Say("could not submit to %s: %v", m.Class, failure)
 		con.Say("%d %s on this disk; the next submission or `ddsctl class submit` sends them",
-			waiting, console.Plural(waiting, "submission is waiting", "submissions are waiting"))
+			waiting, plural.Form(waiting, "submission is waiting", "submissions are waiting"))
 	}
 }
 

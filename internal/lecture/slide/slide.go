@@ -7,10 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/markdown"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 )
 
 // The size of a slide, and of its body.
@@ -130,11 +129,9 @@ func textIn(source string, width int) (b Block) {
 func Plain(text string, ink cell.Ink) Block { return plainIn(text, cell.In(ink), columns) }
 
 func plainIn(text string, style cell.Style, width int) (b Block) {
-	const unbreakable = "\u2011" // in place of a hyphen, so that a --flag stays whole
 	for line := range strings.Lines(text) {
-		wrapped := ansi.Wrap(strings.ReplaceAll(cell.Sanitize(line), "-", unbreakable), width, "")
-		for part := range strings.Lines(strings.ReplaceAll(wrapped, unbreakable, "-")) {
-			b = append(b, markdown.Line{{Text: strings.TrimSuffix(part, "\n"), Style: style}})
+		for _, part := range wordwrap.Text(cell.Sanitize(line), width) {
+			b = append(b, markdown.Line{{Text: part, Style: style}})
 		}
 	}
 	return b

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/lecture/poll"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/markdown"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
@@ -55,7 +55,7 @@ func (b Block) WithCount(votes, round int) Block {
 	if free < 1 {
 		return b
 	}
-	noun := append(Block{nil}, Plain(console.Plural(votes, "vote", "votes"), roundInks[round])...)
+	noun := append(Block{nil}, Plain(plural.Form(votes, "vote", "votes"), roundInks[round])...)
 	count := beside(number, number[0].Width()+1, noun)
 	return slices.Concat(b, make(Block, (free+1)/2), beside(nil, (columns-count[1].Width())/2, count))
 }
@@ -144,7 +144,7 @@ func legend(rounds []poll.Votes, r *poll.Result, left int) (b Block) {
 }
 
 func roundName(round int, votes poll.Votes, r *poll.Result) Block {
-	count := console.Count(votes.Total(), "vote")
+	count := plural.Count(votes.Total(), "vote")
 	if r != nil {
 		count = fmt.Sprintf("%d of %d right", r.Mistakes(votes)[""], votes.Total())
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/quote"
+	"github.com/ddsctl/ddsctl/lib/shellword"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
@@ -50,8 +51,11 @@ func experimentsOf(o Options, lab *labs.Lab) ([]format.Experiment, error) {
 		Name: "change", Label: strings.Join(o.Faults, " and "), Figure: "failed requests", Value: "failed",
 	}
 	for _, text := range o.Faults {
-		words := quote.Split(text)
-		if err := checkFault(lab, words); err != nil {
+		words, err := shellword.Split(text)
+		if err == nil {
+			err = checkFault(lab, words)
+		}
+		if err != nil {
 			return nil, exit.AsUsage(fmt.Errorf("--fault %s: %w", quote.Word(text), err))
 		}
 		e.Steps = append(e.Steps, format.Step{Inject: words})

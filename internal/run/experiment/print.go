@@ -7,6 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
@@ -45,7 +46,7 @@ func (d design) claim() string { return `"` + d.Label + `" should ` + d.Should }
 func (r result) tell(con *console.Console) {
 	paragraph := func(first, indent, text string) {
 		if text != "" {
-			lines := console.Wrap(output.Plain(text), con.Width(con.Stdout)-len(indent))
+			lines := wordwrap.Paragraph(output.Plain(text), con.Width(con.Stdout)-len(indent))
 			con.Tell("%s%s", first, strings.Join(lines, "\n"+indent))
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -152,7 +153,7 @@ func compareSweeps(con *console.Console, c calls.Comparison, file string) error 
 	}
 
 	if c.Passes() {
-		con.Say("\nNo regression since %s in %s.", file, console.Count(c.Compared, "fault"))
+		con.Say("\nNo regression since %s in %s.", file, plural.Count(c.Compared, "fault"))
 	} else {
 		con.Say("\nif that is intended, replace the file with the output of -o json")
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 	"github.com/ddsctl/ddsctl/scenarios/explore/calls"
@@ -26,13 +27,13 @@ func tellPlan(con *console.Console, sofar calls.Result, tries []calls.Try, budge
 	var parts []string
 	for _, r := range sofar.Actions {
 		if r.Error == "" {
-			parts = append(parts, r.Action.Name+" makes "+console.Count(len(r.Calls), "call"))
+			parts = append(parts, r.Action.Name+" makes "+plural.Count(len(r.Calls), "call"))
 		}
 	}
 	if len(parts) == 0 {
 		return
 	}
-	con.Say("%s; trying up to %s", strings.Join(parts, ", "), console.Count(len(tries), "fault"))
+	con.Say("%s; trying up to %s", strings.Join(parts, ", "), plural.Count(len(tries), "fault"))
 	if len(tries) > 0 {
 		con.Say("%s", lengthText(time.Duration(sofar.Estimate*float64(time.Second)), budget))
 	}
@@ -65,7 +66,7 @@ func lengthText(whole, budget time.Duration) string {
 	const step = 10 * time.Second
 	length := numfmt.Duration(max(whole.Round(step), step))
 	if whole > time.Minute {
-		length = console.Count(int(whole.Round(time.Minute).Minutes()), "minute")
+		length = plural.Count(int(whole.Round(time.Minute).Minutes()), "minute")
 	}
 	text := "the whole sweep takes about " + length + ", and longer with findings"
 	if budget > 0 && whole > budget {

@@ -20,6 +20,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/lib/userfile"
@@ -252,7 +253,7 @@ func tryFaults(
 		return tellTrials(con, trials, fit, length)
 	}
 	if !o.Simulated {
-		con.Say("%s: %s while its traffic is running, in %s", seen.Project, console.Count(fit, "fault"), length)
+		con.Say("%s: %s while its traffic is running, in %s", seen.Project, plural.Count(fit, "fault"), length)
 	}
 	progress := con.Progress()
 	o.Progress = func(e explore.Event) { showTrial(progress, e) }

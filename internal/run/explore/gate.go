@@ -7,6 +7,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 )
 
@@ -31,7 +32,7 @@ func tellComparison(con *console.Console, r explore.Result, c explore.Comparison
 	}
 	if len(c.Changes) == 0 && len(c.Compared) > 0 {
 		con.Say("nothing has changed noticeably in %s; %s now",
-			console.Count(len(c.Compared), "fault"), console.Count(len(r.Findings), "weak point"))
+			plural.Count(len(c.Compared), "fault"), plural.Count(len(r.Findings), "weak point"))
 	}
 	return nil
 }

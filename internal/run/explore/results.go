@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 )
@@ -26,7 +27,7 @@ func tellTrials(con *console.Console, trials []explore.Trial, fit int, length st
 		rows = append(rows, []string{t.Kind, t.Target, strings.Join(t.Like, " "), fits})
 	}
 	if con.Format == output.Table {
-		defer con.Say("%s fit into the budget, and take %s", console.Count(fit, "fault"), length)
+		defer con.Say("%s fit into the budget, and take %s", plural.Count(fit, "fault"), length)
 	}
 	return con.Print(trials, []string{"KIND", "TARGET", "ALSO STANDS FOR", "IN THE BUDGET"}, rows)
 }
@@ -149,7 +150,7 @@ func tellLimits(con *console.Console, r explore.Result, restart bool) {
 	if len(r.Unused) > 0 {
 		con.Say("not tried, because they carry nothing: %s", strings.Join(r.Unused, ", "))
 	}
-	untried := "not tried: " + console.Count(len(r.Untried), "fault")
+	untried := "not tried: " + plural.Count(len(r.Untried), "fault")
 	switch {
 	case len(r.Untried) == 0:
 	case r.Stopped == "":

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
-	"github.com/ddsctl/ddsctl/tui/act"
+	"github.com/ddsctl/ddsctl/lib/shellword"
 )
 
 const chooseEditor = "set EDITOR to your editor, such as nano or code, and start the dashboard again"
@@ -36,7 +36,7 @@ func findEditor() (editor, error) {
 		return editor{filepath.Base(chosen), []string{chosen}}, nil
 	}
 
-	words, _ := act.Split(chosen) // without words, it is not installed
+	words, _ := shellword.Split(chosen) // without words, it is not installed
 	switch {
 	case len(words) == 0:
 	case strings.ContainsAny(chosen, "~$") && isInstalled("sh"): // as Git runs it

@@ -8,11 +8,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/chart"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 )
 
 // Card is the result of an experiment.
@@ -96,7 +95,7 @@ func wrap(text string, width int) []string {
 	if text == "" {
 		return nil
 	}
-	return strings.Split(ansi.Wrap(cell.Sanitize(text), width-Margin-1, ""), "\n")
+	return wordwrap.Text(cell.Sanitize(text), width-Margin-1)
 }
 
 // Number returns a bar whose text is its value with a unit.

@@ -2,11 +2,9 @@ package card
 
 import (
 	"slices"
-	"strings"
-
-	"github.com/charmbracelet/x/ansi"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 )
 
 // quoteLine is a line of a card whose rows are texts. Only the first line of a row has its label.
@@ -41,7 +39,7 @@ func (c *Card) quoteLines(width int) (lines []quoteLine, left int) {
 		if below {
 			lines, label = append(lines, quoteLine{label: label}), ""
 		}
-		for text := range strings.SplitSeq(ansi.Wrap(cell.Sanitize(b.Text), max(width-left, 1), ""), "\n") {
+		for _, text := range wordwrap.Text(cell.Sanitize(b.Text), max(width-left, 1)) {
 			lines, label = append(lines, quoteLine{label, text}), ""
 		}
 	}

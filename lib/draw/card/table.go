@@ -5,9 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 )
 
 // Table has a row for each design of an experiment. The dashboard shows one without a card.
@@ -165,7 +164,7 @@ func (t Table) Lines(width int) (lines [][]Span) {
 
 // below returns the lines for a text below its row. They begin at a column, or as much earlier as they need.
 func (row Row) below(text string, column, width int) (lines [][]Span) {
-	for part := range strings.SplitSeq(ansi.Wrap(text, width, ""), "\n") {
+	for _, part := range wordwrap.Text(text, width) {
 		indent := strings.Repeat(" ", max(min(column, width-cell.Width(part)), 0))
 		lines = append(lines, []Span{{Text: indent}, {Text: part, Ink: row.Ink}})
 	}

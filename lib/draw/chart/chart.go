@@ -5,11 +5,9 @@ package chart
 import (
 	"slices"
 	"strconv"
-	"strings"
-
-	"github.com/charmbracelet/x/ansi"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 )
 
 // Chart is one quantity against one parameter.
@@ -115,7 +113,7 @@ func (c Chart) draw(r cell.Region, plotRows int, shared *legend) int {
 	}
 
 	for _, remark := range c.Remarks {
-		for line := range strings.SplitSeq(ansi.Wrap(cell.Sanitize(remark), max(r.W-indent, 1), ""), "\n") {
+		for _, line := range wordwrap.Text(cell.Sanitize(remark), max(r.W-indent, 1)) {
 			r.Text(indent, y, line, cell.In(cell.Warn), r.W-indent)
 			y++
 		}

@@ -3,6 +3,8 @@ package layout
 import (
 	"cmp"
 	"slices"
+
+	"github.com/ddsctl/ddsctl/lib/mean"
 )
 
 // port is one end of a net in a channel: a node or a lane.
@@ -272,19 +274,11 @@ func moveLeft(nets []*net) bool {
 }
 
 func turn(n *net) float64 {
-	if left, right := mean(n.yLeft), mean(n.yRight); right >= left {
+	if left, right := mean.Of(n.yLeft), mean.Of(n.yRight); right >= left {
 		return -left
 	} else {
 		return left
 	}
-}
-
-func mean(rows []int) float64 {
-	sum := 0
-	for _, y := range rows {
-		sum += y
-	}
-	return float64(sum) / float64(len(rows))
 }
 
 // cost counts the crossings of two nets if the vertical line of the first is left of that of the second. Lines that

@@ -3,6 +3,8 @@ package layout
 import (
 	"cmp"
 	"slices"
+
+	"github.com/ddsctl/ddsctl/lib/mean"
 )
 
 const sweeps = 12
@@ -56,11 +58,7 @@ func sortLayer(layer []*unit, neighbours func(*unit) []*unit) {
 			weight[u] = float64(u.order)
 			continue
 		}
-		sum := 0.0
-		for _, n := range near {
-			sum += float64(n.order)
-		}
-		weight[u] = sum / float64(len(near))
+		weight[u] = mean.By(near, func(n *unit) float64 { return float64(n.order) })
 	}
 	slices.SortStableFunc(layer, func(a, b *unit) int { return cmp.Compare(weight[a], weight[b]) })
 	for i, u := range layer {

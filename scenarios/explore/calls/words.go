@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -22,12 +23,7 @@ func listed(names []string) string {
 	return fmt.Sprintf("%s, and %d more", strings.Join(names[:named-1], ", "), len(names)-named+1)
 }
 
-func countTries(n int) string {
-	if n == 1 {
-		return "1 try"
-	}
-	return fmt.Sprintf("%d tries", n)
-}
+func countTries(n int) string { return fmt.Sprintf("%d %s", n, plural.Form(n, "try", "tries")) }
 
 // phrase describes what a try with a violation does.
 func (v Violation) phrase() string {

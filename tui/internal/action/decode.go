@@ -76,7 +76,7 @@ func wordsOf(a act.Act) (words []string, literal bool) {
 		return nil, false
 	}
 
-	words, _ = act.Split(a.Line) // the shell reports a line that cannot be split
+	words, _ = act.Args(a.Line) // the shell reports a line that cannot be split
 	return words, !strings.ContainsAny(singleQuoted.ReplaceAllString(a.Line, ""), "$`;&|\n")
 }
 

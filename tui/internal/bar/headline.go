@@ -8,6 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	drawn "github.com/ddsctl/ddsctl/scenarios/diagram"
 	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
@@ -37,8 +38,7 @@ func (b Bars) headline(words bool) styled.Row {
 		count("  ◐", rest, "not ready", cell.Warn)
 	}
 	if n := len(f.Snapshot.Faults); n > 0 {
-		_, noun, _ := strings.Cut(styled.Plural(n, "fault"), " ")
-		count("  ↯", n, noun, cell.Bad)
+		count("  ↯", n, plural.Noun(n, "fault"), cell.Bad)
 	}
 	if b.Status.NoFigures {
 		return out

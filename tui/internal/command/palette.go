@@ -177,7 +177,7 @@ func (p *palette) complete() tea.Cmd {
 	if p.Queue.Commander == nil {
 		return nil
 	}
-	words, err := act.Split(line)
+	words, err := act.Args(line)
 	if err != nil {
 		return nil
 	}

@@ -51,7 +51,7 @@ func (c *Commands) Run(line string) tea.Cmd {
 	}
 
 	line, onTerminal := strings.CutPrefix(line, "!")
-	words, err := act.Split(line)
+	words, err := act.Args(line)
 	if err != nil {
 		c.Screen.Note = err.Error()
 		return nil

@@ -6,6 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
@@ -61,7 +62,7 @@ func wrapCode(markdown string, width int) string {
 		if isDiff && (strings.HasPrefix(line, "+") || strings.HasPrefix(line, "-")) {
 			sign, line = line[:1], line[1:]
 		}
-		for _, part := range pane.Wrap([]string{strings.ReplaceAll(line, "\t", "  ")}, width-len(sign)) {
+		for _, part := range wordwrap.Indented([]string{strings.ReplaceAll(line, "\t", "  ")}, width-len(sign)) {
 			lines = append(lines, sign+part)
 		}
 	}

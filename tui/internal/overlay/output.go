@@ -8,6 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
@@ -79,7 +80,7 @@ func (o *output) Draw(r cell.Region) {
 		wide = max(wide, r.W*3/4) // the same width for all lines to come
 	}
 	wide = min(wide, r.W-2)
-	lines = pane.Wrap(lines, wide-4)
+	lines = wordwrap.Indented(lines, wide-4)
 	if o.job.Status != "" && !o.job.Done {
 		lines = append(lines, spinner+" "+o.job.Status)
 	}

@@ -5,11 +5,11 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/mechanism"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
-	"github.com/ddsctl/ddsctl/tui/internal/styled"
 	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
@@ -220,7 +220,7 @@ func (b *Board) drawNarrow(r cell.Region) {
 
 func (b *Board) drawGraph(r cell.Region) {
 	_, _, _, links := b.Lab.Feed.Memory.Summary()
-	right := styled.Plural(len(b.Lab.Feed.Memory.Names()), "node") + "  " + styled.Plural(links, "link")
+	right := plural.Count(len(b.Lab.Feed.Memory.Names()), "node") + "  " + plural.Count(links, "link")
 	if !b.HasGraph() {
 		b.Draw(r.Panel("nodes", right, true), b.Lab.Data())
 		return

@@ -2,6 +2,7 @@ package panel
 
 import (
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/pane"
@@ -9,7 +10,7 @@ import (
 
 // Paragraphs draws lines of text, and wraps them.
 func Paragraphs(box cell.Region, text ...string) {
-	for y, line := range pane.Wrap(text, box.W-2) {
+	for y, line := range wordwrap.Indented(text, box.W-2) {
 		box.Text(1, y, line, cell.In(cell.Plain), box.W-2)
 	}
 }

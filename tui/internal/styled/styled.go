@@ -2,15 +2,15 @@
 package styled
 
 import (
-	"fmt"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/trylist"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/lib/plural"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 	"github.com/ddsctl/ddsctl/scenarios/judge/queues"
-	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
 // Piece is a text in one style.
@@ -37,7 +37,7 @@ func Line(text string, ink cell.Ink) Row { return Row{Text(text, ink)} }
 
 // Wrapped breaks lines at a width, and leaves out the empty ones.
 func Wrapped(ink cell.Ink, width int, lines ...string) (rows []Row) {
-	for _, line := range pane.Wrap(lines, width) {
+	for _, line := range wordwrap.Indented(lines, width) {
 		if strings.TrimSpace(line) != "" {
 			rows = append(rows, Line(line, ink))
 		}
@@ -74,20 +74,12 @@ func Rule(r cell.Region, title, right string, ink cell.Ink) {
 	r.Text(1, 0, " "+title+" ", cell.In(ink).With(cell.Bold), r.W-used-3)
 }
 
-// Plural returns a number with its noun, such as "2 nodes".
-func Plural(count int, noun string) string {
-	if count == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", count, noun)
-}
-
 // Counted is the title of a table: its number of rows and, if the user has chosen one, the order.
 func Counted(rows int, noun, order string) string {
 	if order == "" {
-		return Plural(rows, noun)
+		return plural.Count(rows, noun)
 	}
-	return Plural(rows, noun) + " by " + strings.ToLower(order)
+	return plural.Count(rows, noun) + " by " + strings.ToLower(order)
 }
 
 // ErrorInk returns the colour for a fraction of failed requests.

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/ddsctl/ddsctl/lib/mean"
 )
 
 // Stats are means over the window. They are 0 if there is no data.
@@ -118,7 +120,8 @@ func (f *Flow) Stats(now time.Time) Stats {
 	if long <= 0 {
 		return Stats{}
 	}
-	s := Stats{ArrivalRate: float64(len(f.arrivals)) / long, LeaveRate: float64(len(f.left)) / long, Processing: mean(f.attempts), TimeInSystem: mean(f.left),
+	s := Stats{ArrivalRate: float64(len(f.arrivals)) / long, LeaveRate: float64(len(f.left)) / long,
+		Processing: meanSeconds(f.attempts), TimeInSystem: meanSeconds(f.left),
 		InSystem: f.system.mean(from, now), Busy: f.busy.mean(from, now), Slots: f.slots.mean(from, now)}
 	if s.ArrivalRate > 0 {
 		s.Interarrival = 1 / s.ArrivalRate
@@ -166,15 +169,12 @@ func (f *Flow) forget(now time.Time) {
 	f.slots.forget(from)
 }
 
-func mean(list []span) float64 {
-	var sum time.Duration
-	for _, s := range list {
-		sum += s.took
-	}
-	if sum == 0 {
+// meanSeconds is 0 without spans.
+func meanSeconds(list []span) float64 {
+	if len(list) == 0 {
 		return 0
 	}
-	return sum.Seconds() / float64(len(list))
+	return mean.By(list, func(s span) float64 { return s.took.Seconds() })
 }
 
 func (l *level) set(now time.Time, value float64) {

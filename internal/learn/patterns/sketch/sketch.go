@@ -6,7 +6,8 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
-	"unicode/utf8"
+
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 )
 
 // Comparison is what the pictures of one pattern show.
@@ -144,18 +145,16 @@ func (p Part) noteInParentheses() string {
 	return " (" + p.Note + ")"
 }
 
-// words matches a word, with the percent sign that follows it.
-var words = regexp.MustCompile(`\S+( %\S*)?`)
-
-// wrap divides a text into lines of at most that many letters.
+// wrap divides a text into lines of at most that many letters. A percent sign stays with its number.
 func wrap(text string, letters int) (lines []string) {
-	for _, word := range words.FindAllString(text, -1) {
-		last := len(lines) - 1
-		if last >= 0 && utf8.RuneCountInString(lines[last]+" "+word) <= letters {
-			lines[last] += " " + word
-		} else {
-			lines = append(lines, word)
-		}
+	const noBreak = "\u00a0"
+	text = strings.ReplaceAll(strings.Join(strings.Fields(text), " "), " %", noBreak+"%")
+	if text == "" {
+		return nil
+	}
+
+	for _, line := range wordwrap.WholeWords(text, letters) {
+		lines = append(lines, strings.ReplaceAll(line, noBreak, " "))
 	}
 	return lines
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/trylist"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
@@ -52,7 +53,7 @@ func (t *tryList) draw(r cell.Region) cell.Region {
 
 	edge, used := area.Sub(1, height-1, area.W-frame, 1), 0
 	if more := text.omitted + max(len(text.rows)-textRows, 0); more > 0 {
-		used = edge.Right(edge.W, 0, " o: "+styled.Plural(more, "more line")+" ", cell.In(cell.Accent), edge.W)
+		used = edge.Right(edge.W, 0, " o: "+plural.Count(more, "more line")+" ", cell.In(cell.Accent), edge.W)
 	}
 	if text.note != "" {
 		edge.Text(0, 0, " "+text.note+" ", cell.In(cell.Warn), edge.W-used)

@@ -6,8 +6,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/trylist"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
-	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
 // mainLines shortens a diff to the added lines with the most new words, and the line that the first of them replaces.
@@ -82,7 +82,7 @@ func rowsOf(lines, diff []trylist.Line, width int) (rows []styled.Row) {
 		sign, ink := styled.Sign(l)
 		room := width - column - len(sign)
 
-		for _, part := range pane.Wrap([]string{fromChange(l, diff, room)}, room) {
+		for _, part := range wordwrap.Indented([]string{fromChange(l, diff, room)}, room) {
 			where += strings.Repeat(" ", column-cell.Width(where))
 			rows = append(rows, styled.Row{styled.Text(where, cell.Dim), styled.Text(sign+part, ink)})
 			where, sign = "", strings.Repeat(" ", len(sign))

@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/wordwrap"
 	"github.com/ddsctl/ddsctl/tui/act"
 )
 
@@ -110,7 +111,10 @@ func (p *Picker) drawEntry(r cell.Region, list []choice) {
 	c := list[p.at]
 	y := 1
 	put := func(text string, s cell.Style) {
-		for _, line := range wrap(text, box.W-4) {
+		if strings.TrimSpace(text) == "" {
+			return
+		}
+		for _, line := range wordwrap.Paragraph(text, box.W-4) {
 			box.Text(2, y, line, s, box.W-4)
 			y++
 		}
@@ -138,25 +142,4 @@ func (p *Picker) drawEntry(r cell.Region, list []choice) {
 		y++
 		put(p.err.Error(), cell.In(cell.Bad))
 	}
-}
-
-// wrap wraps text at spaces.
-func wrap(text string, width int) []string {
-	var out []string
-	line := ""
-	for word := range strings.FieldsSeq(text) {
-		switch {
-		case line == "":
-			line = word
-		case cell.Width(line)+1+cell.Width(word) <= width:
-			line += " " + word
-		default:
-			out = append(out, line)
-			line = word
-		}
-	}
-	if line != "" {
-		out = append(out, line)
-	}
-	return out
 }
