@@ -88,8 +88,8 @@ func showStep(p *output.Progress, s lifecycle.Progress) {
 	switch s.State {
 	case lifecycle.StepStarted:
 		text := doing[s.Kind]
-		if _, what, found := strings.Cut(s.Text, " is ready: "); found && s.Kind == plan.WaitReady {
-			text = "waiting for " + what
+		if s.Awaited != "" {
+			text = "waiting for " + s.Awaited
 		}
 		p.Update(label, label, output.Working, text)
 	case lifecycle.StepFailed:

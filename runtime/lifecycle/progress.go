@@ -34,6 +34,7 @@ type Progress struct {
 	Node    string // the node name of a container: SERVICE, or SERVICE-NUMBER if there are several
 	State   StepState
 	Text    string        // a description, including what the step waits for
+	Awaited string        // what the step waits for, if it has probes
 	Elapsed time.Duration // since the step started; StepDone and StepFailed only
 	Err     error         // StepFailed
 	Done    int           // finished steps
@@ -84,8 +85,8 @@ func (r *reporter) report(step plan.Step, state StepState, elapsed time.Duration
 		r.done++
 	}
 	r.progress(Progress{Begun: begun, Time: r.clock.Now(), Step: step.Index, Kind: step.Kind, Object: step.Object, Service: step.Service,
-		State: state, Text: words(step), Elapsed: elapsed, Err: err, Done: r.done, Total: r.total,
-		Last: r.last[object(step)] == step.Index, Node: r.node(step)})
+		State: state, Text: words(step), Awaited: awaited(step), Elapsed: elapsed, Err: err,
+		Done: r.done, Total: r.total, Last: r.last[object(step)] == step.Index, Node: r.node(step)})
 }
 
 // exited reports that a container has failed, although its steps may have succeeded.
@@ -136,15 +137,22 @@ func object(step plan.Step) string {
 }
 
 func words(step plan.Step) string {
-	text := step.String()
-	if step.Kind == plan.WaitReady && len(step.Probes) > 0 && !step.OneShot {
-		what := make([]string, len(step.Probes))
-		for i, p := range step.Probes {
-			what[i] = p.String()
-		}
-		text += ": " + strings.Join(what, ", ")
+	if what := awaited(step); what != "" {
+		return step.String() + ": " + what
 	}
-	return text
+	return step.String()
+}
+
+func awaited(step plan.Step) string {
+	if step.Kind != plan.WaitReady || step.OneShot {
+		return ""
+	}
+
+	what := make([]string, len(step.Probes))
+	for i, p := range step.Probes {
+		what[i] = p.String()
+	}
+	return strings.Join(what, ", ")
 }
 
 // Result describes what was done.

@@ -102,7 +102,7 @@ func restsOf(e format.Experiment, a, b Result) (restA, restB Result, isPart bool
 	sameRequests := !impact.CountsDiffer(float64(a.Requests), float64(b.Requests), 1)
 
 	var whole float64
-	switch unit, requests := unitOf(e), float64(a.Requests+b.Requests)/2; {
+	switch unit, requests := UnitOf(e), float64(a.Requests+b.Requests)/2; {
 	case unit == "%":
 		whole = 1
 	case countsOutcomes && sameRequests && unit == "/s":
@@ -115,7 +115,7 @@ func restsOf(e format.Experiment, a, b Result) (restA, restB Result, isPart bool
 
 	rest := func(r Result) Result {
 		own := whole
-		if unitOf(e) != "%" { // chance gives each trial another number of requests
+		if UnitOf(e) != "%" { // chance gives each trial another number of requests
 			own *= 2 * float64(r.Requests) / float64(max(a.Requests+b.Requests, 1))
 		}
 		r.Value = whole * max(1-r.Value/own, 0)

@@ -143,5 +143,5 @@ func (c *Comparison) NeedsNoTrial() bool {
 // dependsOnSpeed reports whether a figure of an experiment is a time or a CPU load. Those differ between machines.
 func dependsOnSpeed(e format.Experiment) bool {
 	ofSpeed := []string{"s", "cores"}
-	return slices.Contains(ofSpeed, unitOf(e)) || (e.Price != nil && slices.Contains(ofSpeed, unitOf(PriceOf(e))))
+	return slices.Contains(ofSpeed, UnitOf(e)) || (e.Price != nil && slices.Contains(ofSpeed, UnitOf(PriceOf(e))))
 }

@@ -52,8 +52,8 @@ var units = map[expect.Dimension]string{
 	expect.Bytes: "B", expect.ByteRate: "B/s", expect.Cores: "cores",
 }
 
-// unitOf returns the base unit of an experiment's figure. It is "" for a count.
-func unitOf(e format.Experiment) string {
+// UnitOf returns the base unit of an experiment's figure. It is "" for a count.
+func UnitOf(e format.Experiment) string {
 	if value, isValue := valueOf(e); isValue && units[value.Dimension()] != "" {
 		return units[value.Dimension()]
 	}
@@ -61,7 +61,7 @@ func unitOf(e format.Experiment) string {
 }
 
 // Text returns a value of an experiment's figure with its unit.
-func Text(e format.Experiment, value float64) string { return numfmt.WithUnit(value, unitOf(e)) }
+func Text(e format.Experiment, value float64) string { return numfmt.WithUnit(value, UnitOf(e)) }
 
 // atLeast stands before a figure that was still growing.
 const atLeast = "at least "

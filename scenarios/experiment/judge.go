@@ -157,7 +157,7 @@ func noise(e format.Experiment, r Result, delay float64) float64 {
 		return deviations * math.Sqrt(math.Abs(r.Value)*perUnit) / perUnit
 	}
 
-	switch unit := unitOf(e); {
+	switch unit := UnitOf(e); {
 	case e.Noise > 0:
 		return e.Noise / math.Sqrt2 // it is declared for a difference
 	case unit == "":

@@ -107,7 +107,7 @@ func (s setting) result(e format.Experiment, r readings, service *Service) Resul
 		expect.AboutMisses:    r["misses"],
 		expect.AboutLab:       100 * r["own figure"],
 	}[figure.Aspect]
-	if figure.Aspect == expect.AboutFailures && unitOf(e) == "%" {
+	if figure.Aspect == expect.AboutFailures && UnitOf(e) == "%" {
 		result.Value /= float64(result.Requests)
 	}
 	result.Noise = noise(e, result, 0)

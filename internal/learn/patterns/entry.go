@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"regexp"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/learn/patterns/sketch"
 	"github.com/ddsctl/ddsctl/labs"
@@ -61,7 +60,7 @@ func (p *page) entry(ctx context.Context, name string, declared *evidence) (*ent
 
 // titleOf returns the name of an experiment's figure. Only a count depends on the time that it covers.
 func titleOf(e format.Experiment) string {
-	if isCount := experiment.Text(e, 1) == "1"; isCount {
+	if isCount := experiment.UnitOf(e) == ""; isCount {
 		return experiment.Title(e)
 	}
 	return e.Figure
@@ -73,7 +72,7 @@ func measure(figure format.Experiment, title string, without, with experiment.Re
 		Without: sketch.Value{Number: without.Value, Text: without.Text(figure)},
 		With:    sketch.Value{Number: with.Value, Text: with.Text(figure)},
 	}
-	if strings.HasSuffix(m.With.Text, "%") {
+	if experiment.UnitOf(figure) == "%" {
 		m.Whole = 1
 	}
 	return m

@@ -96,12 +96,12 @@ func (f findings) follow(c *link, s Symptom, callers []*node) {
 		return
 	}
 	if s.rejected {
-		f.rejects[c.to] = Mark{Kind: Rejects, Text: Rejects.withShare(s.share), Reason: sentence(s), Caller: s.From}
+		f.rejects[c.to] = Mark{Kind: Rejects, Text: Rejects.withShare(s.share), Reason: sentence(s)}.ofFailures(s)
 		return
 	}
 	found := Mark{Kind: s.Kind, Text: text(s), Reason: sentence(s), Cause: c.isConclusive(s)}
 	if s.Kind == Fails {
-		found.Caller = s.From
+		found = found.ofFailures(s)
 	}
 	f.causes[c.to] = cmp.Or(f.causes[c.to], found)
 }

@@ -68,7 +68,7 @@ func (l *lab) harmOn(c *link) Symptom {
 			continue
 		}
 		if share := failedShare(t); share > 0 && t.Client == c.from.Name && l.isOnlyTarget(c.to, t) {
-			s := c.newSymptom(Fails, "%s of the %s fail", numfmt.Percent(share), c.requests(operation{}))
+			s := c.newFailure(share, operation{})
 			s.share = share
 			s.rejected = onlyRejected(rejected, failed-rejected, steady.Achieved)
 			s.delay = steady.Latency.P99

@@ -14,7 +14,6 @@ package symptom
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/lib/numfmt"
@@ -51,14 +50,25 @@ type Mark struct {
 	Cause bool
 	// Caller is the node that sent the failed requests. It is empty if the mark is not about failed requests.
 	Caller string
+
+	// afterShare is the part of Reason that follows its percentage. It is empty unless Text has the same percentage.
+	afterShare string
+}
+
+// ofFailures adds what a mark about failed requests needs for WithShares.
+func (m Mark) ofFailures(s Symptom) Mark {
+	m.Caller = s.From
+	if s.percentage == numfmt.Percent(s.share) {
+		m.afterShare = s.what + s.why + "."
+	}
+	return m
 }
 
 // WithShares replaces the percentages in a mark about failed requests: ofNode goes into Text, and ofCaller into
 // Reason. If a fraction is zero, or if Reason counts different requests than Text, the old figure stays.
 func (m Mark) WithShares(ofNode, ofCaller float64) Mark {
-	own := strings.TrimPrefix(m.Text, string(m.Kind)+" ")
-	if rest, same := strings.CutPrefix(m.Reason, own); same && ofCaller > 0 {
-		m.Reason = numfmt.Percent(ofCaller) + rest
+	if m.afterShare != "" && ofCaller > 0 {
+		m.Reason = numfmt.Percent(ofCaller) + m.afterShare
 	}
 	if ofNode > 0 {
 		m.Text = m.Kind.withShare(ofNode)

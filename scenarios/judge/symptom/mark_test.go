@@ -234,12 +234,26 @@ func TestCallersThatHangUpOnceMarkNoServer(t *testing.T) {
 }
 
 func TestAMarkAndItsReasonHaveOnePercentage(t *testing.T) {
-	failing := func(text, reason string) symptom.Mark {
-		return symptom.Mark{Kind: symptom.Fails, Text: "fails " + text, Reason: reason + " of the GET requests fail."}
+	markFor := func(operations ...telemetry.Operation) symptom.Mark {
+		var tracker symptom.Tracker
+		for _, s := range play(healthy, during(5, front, calls("web>db", operations...))) {
+			tracker.Add(s)
+		}
+		require.NotEmpty(t, tracker.Of("db"))
+		return tracker.Of("db")[0]
 	}
-	whole, oneOperation := failing("35 %", "35 %"), failing("35 %", "100 %")
-	require.Equal(t, failing("40 %", "40 %"), whole.WithShares(0.4, 0.4))
-	require.Equal(t, failing("20 %", "40 %"), whole.WithShares(0.2, 0.4), "another caller is served")
-	require.Equal(t, whole, whole.WithShares(0, 0), "the links have no figure")
-	require.Equal(t, failing("40 %", "100 %"), oneOperation.WithShares(0.4, 0.4))
+	requireShares := func(m symptom.Mark, text, reason string) {
+		t.Helper()
+		require.Equal(t, "fails "+text, m.Text)
+		require.Equal(t, reason+" of the GET requests from web to db fail with status 503, instead of 0 % before.",
+			m.Reason)
+	}
+
+	whole := markFor(op("GET", 20, 0.35, 0.002))
+	requireShares(whole.WithShares(0.4, 0.4), "40 %", "40 %")
+	requireShares(whole.WithShares(0.2, 0.4), "20 %", "40 %") // another caller is served
+	requireShares(whole.WithShares(0, 0), "35 %", "35 %")     // the links have no figure
+
+	oneOperation := markFor(op("GET", 7, 1, 0.002), op("PUT", 13, 0, 0.002))
+	requireShares(oneOperation.WithShares(0.4, 0.4), "40 %", "100 %")
 }

@@ -29,11 +29,12 @@ type Symptom struct {
 	// delay is the time in seconds that requests lose, and 0 if they fail at once.
 	delay     float64
 	operation string // "" for the whole link
-	what, why string // the two parts of a sentence
+	// The parts of a sentence. Only one about failed requests begins with a percentage.
+	percentage, what, why string
 }
 
 // String describes the symptom and its reason in a sentence, without the full stop.
-func (s Symptom) String() string { return s.what + s.why }
+func (s Symptom) String() string { return s.percentage + s.what + s.why }
 
 // Limits for symptoms.
 const (
@@ -180,6 +181,13 @@ func (c *link) newSymptom(kind Kind, format string, args ...any) Symptom {
 	return Symptom{From: c.from.Name, To: c.to.Name, Kind: kind, what: fmt.Sprintf(format, args...)}
 }
 
+// newFailure returns the symptom that a fraction of an operation's requests fail.
+func (c *link) newFailure(share float64, o operation) Symptom {
+	s := c.newSymptom(Fails, " of the %s fail", c.requests(o))
+	s.percentage = numfmt.Percent(share)
+	return s
+}
+
 // requests names the requests of an operation on a link.
 func (c *link) requests(o operation) string {
 	what := "requests"
@@ -201,7 +209,7 @@ func (c *link) waiting() Symptom {
 }
 
 func (c *link) failing(o operation) Symptom {
-	s := c.newSymptom(Fails, "%s of the %s fail", numfmt.Percent(o.ErrorRate), c.requests(o))
+	s := c.newFailure(o.ErrorRate, o)
 	failed, _ := c.failures()
 	s.share = o.ErrorRate
 	if !o.check && c.work() > 0 {

@@ -143,15 +143,32 @@ func (p *Producer) hand(ctx context.Context, name, result string) error {
 	if err != nil {
 		return err
 	}
-	outcome := "recorded"
-	switch {
-	case answer.StatusCode == http.StatusConflict:
-		outcome = "late"
-	case answer.StatusCode != http.StatusOK:
-		return fmt.Errorf("%s returned %s: %s", address, answer.Status, strings.TrimSpace(string(said)))
-	case strings.Contains(string(said), "false"):
-		outcome = "known"
+
+	outcome, err := outcomeOf(answer, said)
+	if err != nil {
+		return fmt.Errorf("%s %w", address, err)
 	}
 	p.parts.WithLabelValues(outcome).Inc()
 	return nil
+}
+
+// outcomeOf returns what the barrier has done with a part.
+func outcomeOf(answer *http.Response, body []byte) (string, error) {
+	if answer.StatusCode == http.StatusConflict {
+		return "late", nil
+	}
+	if answer.StatusCode != http.StatusOK {
+		return "", fmt.Errorf("returned %s: %s", answer.Status, strings.TrimSpace(string(body)))
+	}
+
+	var receipt struct {
+		Recorded bool `json:"recorded"`
+	}
+	if err := json.Unmarshal(body, &receipt); err != nil {
+		return "", fmt.Errorf("returned no receipt: %w", err)
+	}
+	if !receipt.Recorded {
+		return "known", nil
+	}
+	return "recorded", nil
 }
