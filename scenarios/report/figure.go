@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/lib/draw/axis"
 	"github.com/ddsctl/ddsctl/lib/draw/vector"
 	"github.com/ddsctl/ddsctl/scenarios/curve"
 	"github.com/ddsctl/ddsctl/scenarios/figure"
@@ -27,7 +28,7 @@ func figureChart(f figure.Figure) *vector.Scene {
 	if most <= 0 {
 		most = 1
 	}
-	distance := step(most, 4)
+	distance := axis.Step(most, 4)
 	var names []string
 	for _, l := range f.Lines {
 		names = append(names, cmp.Or(l.Name, l.Value, l.Formula))

@@ -4,6 +4,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/ddsctl/ddsctl/lib/draw/axis"
 	"github.com/ddsctl/ddsctl/lib/draw/vector"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
@@ -156,7 +157,7 @@ func timeChart(title string, run record.Record, lines []series, write unit, log 
 	} else if most == 0 {
 		most = 1
 	} else {
-		distance := step(most, 4)
+		distance := axis.Step(most, 4)
 		most = math.Ceil(most/distance) * distance
 	}
 	var names []string

@@ -1,9 +1,9 @@
 package report
 
 import (
-	"math"
 	"time"
 
+	"github.com/ddsctl/ddsctl/lib/draw/axis"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -40,28 +40,5 @@ func clock(d time.Duration) string {
 	return numfmt.Duration(d)
 }
 
-// step returns a round distance between the lines of an axis with the maximum most, for about n lines.
-func step(most float64, n int) float64 {
-	if most <= 0 {
-		return 1
-	}
-	raw := most / float64(n)
-	power := math.Pow(10, math.Floor(math.Log10(raw)))
-	for _, m := range []float64{1, 2, 5, 10} {
-		if raw <= m*power {
-			return m * power
-		}
-	}
-	return 10 * power
-}
-
-// marks returns the positions of about n lines on an axis from 0 to most. The last one may be exactly at the end,
-// despite rounding errors.
-func marks(most float64, n int) []float64 {
-	var marks []float64
-	distance := step(most, n)
-	for i := 0; float64(i)*distance <= most*1.0001; i++ {
-		marks = append(marks, float64(i)*distance)
-	}
-	return marks
-}
+// marks returns the positions of about n lines on an axis from 0 to most.
+func marks(most float64, n int) []float64 { return axis.Ticks(most, axis.Step(most, n)) }

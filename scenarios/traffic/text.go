@@ -10,6 +10,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/ddsctl/ddsctl/lib/draw/axis"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/wordwrap"
@@ -244,9 +245,9 @@ func foldWide(all []telemetry.Bucket) []telemetry.Bucket {
 	var bars []telemetry.Bucket
 	for _, b := range all {
 		for len(bars) == 0 || b.UpTo > bars[len(bars)-1].UpTo*1.01 { // 5.012 is the bucket of 5
-			bound := barAbove(b.UpTo / 1.01)
+			bound := axis.RoundUp(b.UpTo / 1.01)
 			if len(bars) > 0 {
-				bound = barAbove(bars[len(bars)-1].UpTo * 1.01)
+				bound = axis.RoundUp(bars[len(bars)-1].UpTo * 1.01)
 			}
 			bars = append(bars, telemetry.Bucket{UpTo: bound})
 		}
@@ -264,19 +265,6 @@ func round(s float64) string {
 		return numfmt.PreciseCount(s*1e3) + " ms"
 	}
 	return numfmt.PreciseCount(s) + " s"
-}
-
-// barAbove returns the smallest of 1, 2 and 5 times a power of ten that is at least v.
-func barAbove(v float64) float64 {
-	power := math.Floor(math.Log10(v))
-	for {
-		for _, step := range []float64{1, 2, 5} {
-			if bound := step * math.Pow(10, power); bound >= v {
-				return bound
-			}
-		}
-		power++
-	}
 }
 
 // bar returns a bar for a length from 0 to 1. A length above 0 is always visible.

@@ -18,7 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/export"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/layout"
-	"github.com/ddsctl/ddsctl/lib/draw/picture"
+	"github.com/ddsctl/ddsctl/lib/draw/svg"
 )
 
 // Sizes in pixels of a cell in the layout's grid, and of its contents.
@@ -52,21 +52,26 @@ text{font-family:system-ui,sans-serif;fill:light-dark(#1f2328,#e6edf3)}
 .pulled{fill:light-dark(#fff,#0d1117);stroke:light-dark(#0969da,#4493f8)}
 .machine{fill:light-dark(#8250df,#ab7df8);fill-opacity:.08;stroke:light-dark(#8250df,#ab7df8)}`
 
+var (
+	bold    = svg.Num("font-weight", 600)
+	centred = svg.Set("text-anchor", "middle")
+)
+
 const pulledLegend = "hollow arrowhead: pulled by the receiver"
 
 // Draw writes the image to w.
 func Draw(w io.Writer, g export.Graph) error {
 	nodes, edges, links := parts(g)
 	plan := layout.Arrange(nodes, edges, layout.Options{Label: labelWidth, RowGap: rowGap})
-	d := &drawing{plan: plan, graph: g}
 	width, height := plan.W*cellW+2*margin, plan.H*cellH+2*margin+titleH
 	pulls := slices.ContainsFunc(g.Links, func(l export.Link) bool { return l.Pull })
 	if pulls {
 		height += cellH
 	}
-	fmt.Fprintf(&d.out, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" width="%d" height="%d" role="img">`+"\n", width, height, width, height)
-	fmt.Fprintf(&d.out, "<title>%s</title>\n<style>%s</style>\n", picture.Escape(g.Title), style)
-	fmt.Fprintf(&d.out, `<text x="%d" y="%d" font-size="16" font-weight="600">%s</text>`+"\n", margin, margin+fontSize, picture.Escape(g.Title))
+
+	d := &drawing{out: svg.New(width, height, g.Title, svg.Set("role", "img")), plan: plan, graph: g}
+	d.out.Style(style)
+	d.out.Text(g.Title, svg.At(margin, margin+fontSize), svg.Num("font-size", 16), bold)
 	if pulls {
 		d.note(margin, height-margin/2, pulledLegend)
 	}
@@ -80,9 +85,7 @@ func Draw(w io.Writer, g export.Graph) error {
 	for i, box := range plan.Boxes {
 		d.box(box, g.Nodes[i])
 	}
-	d.out.WriteString("</svg>\n")
-	_, err := io.WriteString(w, d.out.String())
-	return err
+	return d.out.Write(w)
 }
 
 // parts returns the nodes and edges for the layout. Several links between two nodes become one edge.
@@ -112,7 +115,7 @@ func parts(g export.Graph) (nodes []layout.Node, edges []layout.Edge, links [][]
 var numbered = regexp.MustCompile(`-[0-9]+$`)
 
 type drawing struct {
-	out   strings.Builder
+	out   *svg.Document
 	plan  layout.Plan
 	graph export.Graph
 }
@@ -123,14 +126,17 @@ func at(x, y float64) (int, int) { return margin + int(x*cellW), margin + titleH
 const half = 0.5
 
 func (d *drawing) note(x, y int, text string) {
-	fmt.Fprintf(&d.out, `<text class="label" x="%d" y="%d">%s</text>`+"\n", x, y, text)
+	d.out.Text(text, svg.Class("label"), svg.At(x, y))
+}
+
+func (d *drawing) rect(class string, x, y, w, h int) {
+	d.out.Shape("rect", svg.Class(class), svg.Box(x, y, w, h), svg.Num("rx", radius))
 }
 
 // frame draws the area of a machine.
 func (d *drawing) frame(f layout.Frame) {
 	x, y := at(float64(f.X), float64(f.Y))
-	fmt.Fprintf(&d.out, `<rect class="machine" x="%d" y="%d" width="%d" height="%d" rx="%d"/>`+"\n",
-		x, y, f.W*cellW, f.H*cellH, radius)
+	d.rect("machine", x, y, f.W*cellW, f.H*cellH)
 	d.note(x+cellW, y+smallSize, layout.MachineTitle)
 }
 
@@ -142,16 +148,16 @@ func (d *drawing) box(b layout.Box, n export.Node) {
 		class += " outside"
 	}
 	if n.Nodes > 1 { // another box behind it
-		fmt.Fprintf(&d.out, `<rect class="%s" x="%d" y="%d" width="%d" height="%d" rx="%d"/>`+"\n", class, x+4, y-4, w, h, radius)
+		d.rect(class, x+4, y-4, w, h)
 	}
-	fmt.Fprintf(&d.out, `<rect class="%s" x="%d" y="%d" width="%d" height="%d" rx="%d"/>`+"\n", class, x, y, w, h, radius)
+	d.rect(class, x, y, w, h)
 	middle, line := x+w/2, y+h/2+fontSize/3
 	room := b.W - 2
 	if about := n.About(); about != "" {
-		fmt.Fprintf(&d.out, `<text class="about" x="%d" y="%d" text-anchor="middle">%s</text>`+"\n", middle, line+smallSize, picture.Escape(cut(about, room)))
+		d.out.Text(cut(about, room), svg.Class("about"), svg.At(middle, line+smallSize), centred)
 		line -= smallSize / 2
 	}
-	fmt.Fprintf(&d.out, `<text x="%d" y="%d" font-size="%d" font-weight="600" text-anchor="middle">%s</text>`+"\n", middle, line, fontSize, picture.Escape(cut(n.Heading(), room)))
+	d.out.Text(cut(n.Heading(), room), svg.At(middle, line), svg.Num("font-size", fontSize), bold, centred)
 }
 
 // cut shortens a text to a number of columns.
@@ -179,7 +185,7 @@ func (d *drawing) link(r layout.Route, links []export.Link) {
 	for _, l := range links {
 		words = append(words, strings.TrimSpace(fmt.Sprintf("%s to %s: %s", l.From, l.To, l.Label())))
 	}
-	fmt.Fprintf(&d.out, `<path class="link" d="%s"><title>%s</title></path>`+"\n", path.String(), picture.Escape(strings.Join(words, "\n")))
+	d.out.Titled("path", strings.Join(words, "\n"), svg.Class("link"), svg.Set("d", path.String()))
 	class := "head pulled"
 	if slices.ContainsFunc(links, func(l export.Link) bool { return !l.Pull }) {
 		class = "head"
@@ -211,7 +217,7 @@ func (d *drawing) labels(links [][]export.Link) {
 			continue
 		}
 		x, y := at(float64(p.x)+float64(p.w)*half, float64(p.y)+half)
-		fmt.Fprintf(&d.out, `<text class="label" x="%d" y="%d" text-anchor="middle">%s</text>`+"\n", x, y-smallSize/2, picture.Escape(cut(strings.Join(ports[p], " "), p.w)))
+		d.out.Text(cut(strings.Join(ports[p], " "), p.w), svg.Class("label"), svg.At(x, y-smallSize/2), centred)
 	}
 }
 
@@ -237,10 +243,10 @@ func (d *drawing) head(r layout.Route, class string) {
 // triangle draws a triangle with its tip at a point and its base the given distance behind it: along x if across is 1,
 // along y otherwise.
 func (d *drawing) triangle(class string, x, y, back, across int) {
-	const wide, shape = 4, `<path class="%s" d="M%d %dL%d %dL%d %dZ"/>` + "\n"
+	const wide, shape = 4, "M%d %dL%d %dL%d %dZ"
 	if across == 1 {
-		fmt.Fprintf(&d.out, shape, class, x, y, x+back, y-wide, x+back, y+wide)
+		d.out.Shape("path", svg.Class(class), svg.Path(shape, x, y, x+back, y-wide, x+back, y+wide))
 		return
 	}
-	fmt.Fprintf(&d.out, shape, class, x, y, x-wide, y+back, x+wide, y+back)
+	d.out.Shape("path", svg.Class(class), svg.Path(shape, x, y, x-wide, y+back, x+wide, y+back))
 }

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/lib/draw/axis"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 )
 
@@ -36,8 +37,8 @@ func yAxisOf(c Chart, rows int) yAxis {
 	const forMoreLabels = 1.1 // how much longer an axis may be
 	best := roundAxis(least, most, 2)
 	for steps := 3; steps <= min(4, (rows-1)/2); steps++ {
-		if axis := roundAxis(least, most, steps); (rows-1)%steps == 0 && axis.length() <= forMoreLabels*best.length() {
-			best = axis
+		if a := roundAxis(least, most, steps); (rows-1)%steps == 0 && a.length() <= forMoreLabels*best.length() {
+			best = a
 		}
 	}
 	return best
@@ -46,16 +47,16 @@ func yAxisOf(c Chart, rows int) yAxis {
 // roundAxis returns an axis with the smallest round step that covers a range.
 func roundAxis(least, most float64, steps int) yAxis {
 	const topRow = 1.03 // a value this far above the last label is still in its row
-	power := math.Pow(10, math.Floor(math.Log10((most-least)/float64(steps))))
-	axis := yAxis{steps: steps}
-	for _, multiple := range []float64{1, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10, 15, 20} {
-		axis.step = multiple * power
-		axis.bottom = math.Floor(least/axis.step) * axis.step
-		if axis.bottom+topRow*axis.length() >= most {
-			break
-		}
+	withStep := func(step float64) yAxis {
+		return yAxis{bottom: math.Floor(least/step) * step, step: step, steps: steps}
 	}
-	return axis
+	covers := func(step float64) bool {
+		a := withStep(step)
+		return a.bottom+topRow*a.length() >= most
+	}
+
+	multiples := []float64{1, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10, 15, 20}
+	return withStep(axis.Round((most-least)/float64(steps), multiples, covers))
 }
 
 func (a yAxis) length() float64 { return a.step * float64(a.steps) }

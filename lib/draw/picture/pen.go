@@ -1,11 +1,9 @@
 package picture
 
 import (
-	"encoding/xml"
 	"fmt"
 	"image"
 	"math"
-	"strings"
 
 	"golang.org/x/image/font"
 	"golang.org/x/image/font/opentype"
@@ -57,11 +55,4 @@ func Face(ttf []byte, size float64) (font.Face, error) {
 
 func sized(f *opentype.Font, size float64) (font.Face, error) {
 	return opentype.NewFace(f, &opentype.FaceOptions{Size: size, DPI: 72})
-}
-
-// Escape returns a text for an SVG file. It replaces the characters that XML does not allow.
-func Escape(text string) string {
-	var b strings.Builder
-	_ = xml.EscapeText(&b, []byte(text)) // a Builder never fails
-	return b.String()
 }

@@ -2,7 +2,7 @@
 // animated GIF. Boxes, blocks, dots and symbols are drawn as shapes, so that they connect regardless of the fonts. Text
 // uses Go Mono.
 //
-// Other pictures, such as the charts of a report, use its [Mask], [Stroke], [Face] and [Escape].
+// Other pictures, such as the charts of a report, use its [Mask], [Stroke] and [Face].
 package picture
 
 import (

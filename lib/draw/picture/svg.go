@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/svg"
 	"github.com/ddsctl/ddsctl/lib/draw/theme"
 )
 
@@ -35,20 +36,20 @@ func hex(c theme.RGB) string { return fmt.Sprintf("#%02x%02x%02x", c.R, c.G, c.B
 func SVG(w io.Writer, c *cell.Canvas, t *theme.Theme, title string) error {
 	columns, rows := c.Size()
 	width, height := float64(columns)*unit, float64(rows)*2*unit
-	var b strings.Builder
-	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %g %g" width="%g" height="%g" role="img">`+"\n", width, height, width, height)
-	fmt.Fprintf(&b, "<title>%s</title>\n<rect width=\"100%%\" height=\"100%%\" fill=\"%s\"/>\n", Escape(title), hex(t.Paper))
-	b.WriteString("<g font-family=\"'Go Mono','DejaVu Sans Mono',Menlo,Consolas,monospace\" font-size=\"15\" xml:space=\"preserve\">\n")
-	for y := range rows {
-		svgPaper(&b, c, t, y)
-	}
-	for y := range rows {
-		svgShapes(&b, c, t, y)
-		svgWords(&b, c, t, y)
-	}
-	b.WriteString("</g>\n</svg>\n")
-	_, err := io.WriteString(w, b.String())
-	return err
+	d := svg.New(width, height, title, svg.Set("role", "img"))
+	d.Shape("rect", svg.Box(0, 0, width, height), svg.Set("fill", hex(t.Paper)))
+
+	font := svg.Set("font-family", "Go Mono,DejaVu Sans Mono,Menlo,Consolas,monospace") + svg.Num("font-size", 15)
+	d.Group(font+svg.Set("xml:space", "preserve"), func() {
+		for y := range rows {
+			svgPaper(d, c, t, y)
+		}
+		for y := range rows {
+			svgShapes(d, c, t, y)
+			svgWords(d, c, t, y)
+		}
+	})
+	return d.Write(w)
 }
 
 // runs calls f for each part of a row in which key stays the same.
@@ -65,19 +66,20 @@ func runs[K comparable](c *cell.Canvas, t *theme.Theme, y int, key func(cell.Cel
 	}
 }
 
-func svgPaper(b *strings.Builder, c *cell.Canvas, t *theme.Theme, y int) {
+func svgPaper(d *svg.Document, c *cell.Canvas, t *theme.Theme, y int) {
 	paperOf := func(k cell.Cell) theme.RGB { _, paper, _, _ := look(t, k.Style); return paper }
 	runs(c, t, y, paperOf, func(from, to int, paper theme.RGB) {
 		if paper.Set {
-			fmt.Fprintf(b, `<rect x="%g" y="%g" width="%g" height="%g" fill="%s"/>`+"\n", float64(from)*unit, float64(y)*2*unit, float64(to-from)*unit, 2*unit, hex(paper))
+			box := svg.Box(float64(from)*unit, float64(y)*2*unit, float64(to-from)*unit, 2*unit)
+			d.Shape("rect", box, svg.Set("fill", hex(paper)))
 		}
 	})
 }
 
-func svgShapes(b *strings.Builder, c *cell.Canvas, t *theme.Theme, y int) {
+func svgShapes(d *svg.Document, c *cell.Canvas, t *theme.Theme, y int) {
 	columns, _ := c.Size()
-	paths := map[string]*strings.Builder{}
-	var order []string
+	paths := map[svg.Attr]*strings.Builder{}
+	var order []svg.Attr
 	for x := range columns {
 		k := painted(c, t, x, y)
 		shapes, ok := shapesOf(shown(t, k))
@@ -86,9 +88,9 @@ func svgShapes(b *strings.Builder, c *cell.Canvas, t *theme.Theme, y int) {
 		}
 		pen, _, _, _ := look(t, k.Style)
 		for _, s := range shapes {
-			key := fmt.Sprintf(`fill="%s"`, hex(pen))
+			key := svg.Set("fill", hex(pen))
 			if s.opacity < 1 {
-				key += fmt.Sprintf(` fill-opacity="%.2f"`, s.opacity)
+				key += svg.Num("fill-opacity", s.opacity)
 			}
 			path := paths[key]
 			if path == nil {
@@ -107,11 +109,11 @@ func svgShapes(b *strings.Builder, c *cell.Canvas, t *theme.Theme, y int) {
 		}
 	}
 	for _, key := range order {
-		fmt.Fprintf(b, "<path %s d=\"%s\"/>\n", key, paths[key])
+		d.Shape("path", key, svg.Set("d", paths[key].String()))
 	}
 }
 
-func svgWords(b *strings.Builder, c *cell.Canvas, t *theme.Theme, y int) {
+func svgWords(d *svg.Document, c *cell.Canvas, t *theme.Theme, y int) {
 	type face struct {
 		pen             theme.RGB
 		bold, underline bool
@@ -132,15 +134,16 @@ func svgWords(b *strings.Builder, c *cell.Canvas, t *theme.Theme, y int) {
 				text.WriteRune(r)
 			}
 		}
-		style := ""
+
+		style := svg.Set("fill", hex(f.pen))
 		if f.bold {
-			style = ` font-weight="bold"`
+			style += svg.Set("font-weight", "bold")
 		}
 		if f.underline {
-			style += ` text-decoration="underline"`
+			style += svg.Set("text-decoration", "underline")
 		}
-		fmt.Fprintf(b, `<text x="%g" y="%g" textLength="%g" lengthAdjust="spacingAndGlyphs" fill="%s"%s>%s</text>`+"\n",
-			float64(from)*unit, (float64(y)*2+1.5)*unit, float64(to-from)*unit, hex(f.pen), style, Escape(text.String()))
+		length := svg.Num("textLength", float64(to-from)*unit) + svg.Set("lengthAdjust", "spacingAndGlyphs")
+		d.Text(text.String(), svg.At(float64(from)*unit, (float64(y)*2+1.5)*unit), length, style)
 	})
 }
 

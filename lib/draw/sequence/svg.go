@@ -1,12 +1,10 @@
 package sequence
 
 import (
-	"fmt"
 	"io"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
-	"github.com/ddsctl/ddsctl/lib/draw/picture"
+	"github.com/ddsctl/ddsctl/lib/draw/svg"
 )
 
 // Sizes in pixels.
@@ -38,50 +36,65 @@ func (d Diagram) SVG(w io.Writer) error {
 			cells = max(cells, timeWidth+cell.Width(r.text)+2)
 		}
 	}
-	pixel := func(x int) int { return margin + x*cellWidth }
+
 	width, height := pixel(cells)+margin, rowsTop+len(p.rows)*rowHeight+margin
-	var b strings.Builder
-	write := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
-	text := func(x, y int, anchor, text string) string {
-		return fmt.Sprintf(`<text x="%d" y="%d" text-anchor="%s">%s</text>`, x, y, anchor, picture.Escape(text))
-	}
-	write(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %[1]d %[2]d" width="%[1]d" height="%[2]d" color="#1f2328" role="img">`, width, height)
-	write(`<title>%s</title><style>%s</style>`, picture.Escape(p.title), style)
-	write(`<rect width="100%%" height="100%%" fill="#fff"/><text class="title" x="%d" y="26">%s</text>`, margin, picture.Escape(p.title))
+	out := svg.New(width, height, p.title, svg.Set("color", "#1f2328"), svg.Set("role", "img"))
+	out.Style(style)
+	out.Shape("rect", svg.Box(0, 0, width, height), svg.Set("fill", "#fff"))
+	out.Text(p.title, svg.Class("title"), svg.At(margin, 26))
+
 	for i, x := range xs {
-		name := cell.Middle(p.columns[i], usualGap)
-		box := (cell.Width(name) + 1) * cellWidth
-		write(`<g class="name"><path d="M%d %dV%d"/><rect x="%d" y="%d" width="%d" height="%d" rx="5"/>%s</g>`,
-			pixel(x), namesTop, height-margin, pixel(x)-box/2, namesTop, box, rowHeight, text(pixel(x), namesTop+19, "middle", name))
+		out.Group(svg.Class("name"), func() { svgColumn(out, p.columns[i], pixel(x), height-margin) })
 	}
 	for i, r := range p.rows {
 		y := rowsTop + i*rowHeight
-		write(`<g class="time">%s</g><g class="%s">`, text(pixel(timeWidth-1), y+4, "end", r.time), classes[r.kind])
-		if r.kind == mark {
-			write(`<rect x="%d" y="%d" width="%d" height="20"/>%s</g>`,
-				pixel(timeWidth), y-12, (cells-timeWidth)*cellWidth, text(pixel(timeWidth+1), y+3, "start", r.text))
-			continue
-		}
-		from, to := pixel(xs[r.from]), pixel(xs[r.to])
-		if from == to {
-			from += 3 * cellWidth
-		}
-		back := 8 // from the tip to the base of the arrow's head
-		if from < to {
-			back = -back
-		}
-		head := fmt.Sprintf("M%d %dL%d %dl%d 4", to+back, y-4, to, y, back)
-		if r.kind == silence {
-			to += back
-			head = fmt.Sprintf("M%d %dl8 8m0 -8l-8 8", to-4, y-4)
-		}
-		x, anchor := min(from, to)+2*cellWidth, "start"
-		if (r.kind == request) != (from < to) && r.from != r.to {
-			x, anchor = max(from, to)-2*cellWidth, "end"
-		}
-		write(`<path class="line" d="M%d %dH%d"/><path d="%s"/>%s</g>`, from, y, to, head, text(x, y-6, anchor, cell.Middle(r.text, maxText)))
+		out.Text(r.time, svg.Class("time"), svg.At(pixel(timeWidth-1), y+4), anchor("end"))
+		out.Group(svg.Class(classes[r.kind]), func() {
+			if r.kind != mark {
+				svgArrow(out, r, pixel(xs[r.from]), pixel(xs[r.to]), y)
+				return
+			}
+			out.Shape("rect", svg.Box(pixel(timeWidth), y-12, (cells-timeWidth)*cellWidth, 20))
+			out.Text(r.text, svg.At(pixel(timeWidth+1), y+3))
+		})
 	}
-	write("</svg>")
-	_, err := io.WriteString(w, b.String())
-	return err
+	return out.Write(w)
+}
+
+func pixel(column int) int { return margin + column*cellWidth }
+
+func anchor(part string) svg.Attr { return svg.Set("text-anchor", part) }
+
+// svgColumn draws the name of a node, and the line below it.
+func svgColumn(out *svg.Document, name string, x, bottom int) {
+	name = cell.Middle(name, usualGap)
+	box := (cell.Width(name) + 1) * cellWidth
+	out.Shape("path", svg.Path("M%d %dV%d", x, namesTop, bottom))
+	out.Shape("rect", svg.Box(x-box/2, namesTop, box, rowHeight), svg.Num("rx", 5))
+	out.Text(name, svg.At(x, namesTop+19), anchor("middle"))
+}
+
+// svgArrow draws a message with its text.
+func svgArrow(out *svg.Document, r row, from, to, y int) {
+	if from == to {
+		from += 3 * cellWidth
+	}
+	back := 8 // from the tip to the base of the arrow's head
+	if from < to {
+		back = -back
+	}
+
+	head := svg.Path("M%d %dL%d %dl%d 4", to+back, y-4, to, y, back)
+	if r.kind == silence {
+		to += back
+		head = svg.Path("M%d %dl8 8m0 -8l-8 8", to-4, y-4)
+	}
+	out.Shape("path", svg.Class("line"), svg.Path("M%d %dH%d", from, y, to))
+	out.Shape("path", head)
+
+	x, part := min(from, to)+2*cellWidth, "start"
+	if (r.kind == request) != (from < to) && r.from != r.to {
+		x, part = max(from, to)-2*cellWidth, "end"
+	}
+	out.Text(cell.Middle(r.text, maxText), svg.At(x, y-6), anchor(part))
 }

@@ -5,6 +5,7 @@ package timeplot
 import (
 	"math"
 
+	"github.com/ddsctl/ddsctl/lib/draw/axis"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 )
 
@@ -87,11 +88,5 @@ func Nice(v float64) float64 {
 	if v <= 0 || math.IsNaN(v) || math.IsInf(v, 0) {
 		return 1
 	}
-	unit := math.Pow(10, math.Floor(math.Log10(v)))
-	for _, step := range []float64{1, 1.5, 2, 3, 5, 7.5, 10} {
-		if v <= step*unit*1.0001 {
-			return step * unit
-		}
-	}
-	return 10 * unit
+	return axis.Round(v, []float64{1, 1.5, 2, 3, 5, 7.5}, func(round float64) bool { return v <= round*1.0001 })
 }

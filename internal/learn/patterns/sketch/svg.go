@@ -3,9 +3,9 @@ package sketch
 import (
 	"errors"
 	"fmt"
-	"html"
-	"strings"
 	"unicode/utf8"
+
+	"github.com/ddsctl/ddsctl/lib/draw/svg"
 )
 
 // The sizes in pixels. One picture fits a phone without being scaled down, and two fit a page side by side.
@@ -30,7 +30,7 @@ const (
 )
 
 // A picture brings its own background, so it stays legible if a page's colours differ from those of the browser.
-const style = `<style>
+const style = `
 svg { --paper: #f6f8fa; --box: #fff; --ink: #1f2328; --dim: #59636e; --line: #8c959f; --track: #dfe4ea;
   --blue: #0860ca; --blue-box: #ddf0ff; --red: #b8232f; --red-box: #ffebe9 }
 @media (prefers-color-scheme: dark) {
@@ -44,7 +44,6 @@ text { font-family: system-ui, "Segoe UI", Helvetica, Arial, sans-serif; fill: v
 .pattern { fill: var(--blue-box); stroke: var(--blue); stroke-width: 2 }
 .failing { fill: var(--red-box); stroke: var(--red) } .alarm { fill: var(--red) }
 .link { fill: none; stroke: var(--line); stroke-width: 1.3 } .idle { stroke-dasharray: 2 3 }
-</style>
 `
 
 // SVG returns the picture of both systems and that of the bars, which have the same size. It fails if a text or a
@@ -54,38 +53,30 @@ func (c Comparison) SVG() (systems, bars string, err error) {
 	left, right := newCard(c.DescribeSystems(), height), newCard(c.DescribeBars(), height)
 	c.drawSystems(left)
 	c.drawBars(right)
-	return left.end(), right.end(), errors.Join(left.err, right.err)
+	return left.svg.String(), right.svg.String(), errors.Join(left.err, right.err)
 }
 
 // card is a picture while it is being drawn.
 type card struct {
-	svg    strings.Builder
+	svg    *svg.Document
 	height float64
 	err    error
 }
 
 func newCard(title string, height float64) *card {
-	c := &card{height: height}
-	c.add(`<svg xmlns="http://www.w3.org/2000/svg" width="%[1]g" height="%[2]g" viewBox="0 0 %[1]g %[2]g" role="img">`,
-		width, height)
-	c.add("<title>%s</title>", html.EscapeString(title))
-	c.svg.WriteString(style)
+	c := &card{svg: svg.New(width, height, title, svg.Set("role", "img")), height: height}
+	c.svg.Style(style)
 	c.rect("paper", 0, 0, width, height, 8)
 	return c
 }
 
-func (c *card) end() string { return c.svg.String() + "</svg>\n" }
-
-func (c *card) add(format string, args ...any) {
-	fmt.Fprintf(&c.svg, format, args...)
-	c.svg.WriteByte('\n')
-}
+func (c *card) path(class string, commands svg.Attr) { c.svg.Shape("path", svg.Class(class), commands) }
 
 func (c *card) rect(class string, x, y, w, h, radius float64) {
-	c.add(`<rect class="%s" x="%.1f" y="%.1f" width="%.1f" height="%.1f" rx="%g"/>`, class, x, y, w, h, radius)
+	c.svg.Shape("rect", svg.Class(class), svg.Box(x, y, w, h), svg.Num("rx", radius))
 }
 
-func (c *card) rule(y float64) { c.add(`<path class="rule" d="M%g %.1fh%g"/>`, margin, y, inner) }
+func (c *card) rule(y float64) { c.path("rule", svg.Path("M%g %.1fh%g", margin, y, inner)) }
 
 // heading draws a heading and the note below it, and returns where they end.
 func (c *card) heading(text, note string) float64 {
@@ -105,7 +96,7 @@ func heightOfHeading(note string) float64 {
 // text draws a line of text, whose baseline is at y.
 func (c *card) text(class string, x, y, size float64, text string) {
 	c.mustFit(text, textWidth(text, size))
-	c.add(`<text class="%s" x="%.1f" y="%.1f" font-size="%g">%s</text>`, class, x, y, size, html.EscapeString(text))
+	c.svg.Text(text, svg.Class(class), svg.At(x, y), svg.Num("font-size", size))
 }
 
 func (c *card) mustFit(what string, needed float64) {

@@ -7,6 +7,9 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/draw/axis"
+	"github.com/ddsctl/ddsctl/lib/draw/svg"
 )
 
 // The sizes of a chart, in pixels.
@@ -18,20 +21,19 @@ const (
 	keyHeight  = 16
 )
 
-const curveStyle = `<style>
+const curveStyle = `
 .first { color: var(--dim) } .second { color: var(--blue) } .third { color: var(--red) }
 .neutral { color: var(--ink) }
 .curve { fill: none; stroke: currentColor; stroke-width: 2; stroke-linejoin: round } .dot { fill: currentColor }
 .formula { fill: none; stroke: var(--ink); stroke-width: 0.8; stroke-dasharray: 3 2 }
 .label { fill: currentColor; stroke: var(--paper); stroke-width: 3; paint-order: stroke }
-</style>
 `
 
 // SVG returns the chart of all designs. It fails if a text is too wide, or if there is no room for the name of a line.
 func (c Curve) SVG() (string, error) {
 	top := int(heightOfHeading(c.Condition)) + margin
 	on := newCard(c.Describe(), float64(top+plotHeight+axisHeight+keyHeight*min(len(c.Formulas), 1)))
-	on.svg.WriteString(curveStyle)
+	on.svg.Style(curveStyle)
 	on.heading(c.Title, c.Condition)
 
 	p, err := c.plot(top)
@@ -41,13 +43,13 @@ func (c Curve) SVG() (string, error) {
 	c.drawAxes(on, p)
 
 	for _, line := range c.Formulas {
-		on.add(`<path class="formula" d="%s"/>`, p.path(line))
+		on.path("formula", p.path(line))
 	}
 	for i, line := range c.Designs {
 		on.line(p, line, c.colourOf(i))
 	}
 	c.drawNames(on, p)
-	return on.end(), on.err
+	return on.svg.String(), on.err
 }
 
 // colourOf returns the class of a design: grey for the control, and blue for the pattern, as in the bars.
@@ -93,20 +95,15 @@ func (c Curve) plot(top int) (plot, error) {
 }
 
 // ticksUpTo returns round numbers from zero to above a value.
-func ticksUpTo(highest float64) (ticks []float64) {
+func ticksUpTo(highest float64) []float64 {
 	const maxSteps, headroom = 5, 1.05
 	if highest <= 0 {
 		return []float64{0, 1}
 	}
 
 	top := highest * headroom
-	power := math.Pow10(int(math.Floor(math.Log10(top / maxSteps))))
-	factors := []float64{1, 2, 5, 10, 20}
-	step := power * factors[slices.IndexFunc(factors, func(f float64) bool { return f*power*maxSteps >= top })]
-	for i := range int(math.Ceil(top/step)) + 1 {
-		ticks = append(ticks, float64(i)*step)
-	}
-	return ticks
+	step := axis.Step(top, maxSteps)
+	return axis.Ticks(math.Ceil(top/step)*step, step)
 }
 
 func (c Curve) tickText(value float64) string { return fmt.Sprintf("%.6g%s", value, c.Unit) }
@@ -124,7 +121,7 @@ func (p plot) at(x, y float64) image.Point {
 	return image.Pt(p.area.Min.X+plotInset+int(right), p.area.Max.Y-int(up))
 }
 
-func (p plot) path(line Line) string {
+func (p plot) path(line Line) svg.Attr {
 	var path strings.Builder
 	for _, segment := range line.Segments {
 		command := 'M'
@@ -134,13 +131,13 @@ func (p plot) path(line Line) string {
 			command = 'L'
 		}
 	}
-	return path.String()
+	return svg.Set("d", path.String())
 }
 
 func (c Curve) drawAxes(on *card, p plot) {
 	for _, tick := range p.ticks {
 		y := p.at(p.settings[0], tick).Y
-		on.add(`<path class="rule" d="M%d %dh%d"/>`, p.area.Min.X, y, p.area.Dx())
+		on.path("rule", svg.Path("M%d %dh%d", p.area.Min.X, y, p.area.Dx()))
 		on.text("end dim", float64(p.area.Min.X-4), float64(y+4), noteSize, c.tickText(tick))
 	}
 
@@ -160,7 +157,7 @@ func (c Curve) drawAxes(on *card, p plot) {
 	}
 	on.text("middle", float64(p.area.Min.X+p.area.Dx()/2), bottom+32, textSize, parameter)
 	if len(c.Formulas) > 0 {
-		on.add(`<path class="formula" d="M%g %gh18"/>`, margin, bottom+axisHeight+3)
+		on.path("formula", svg.Path("M%g %gh18", margin, bottom+axisHeight+3))
 		on.text("dim", margin+24, bottom+axisHeight+7, noteSize, c.formulaKey())
 	}
 }
@@ -180,10 +177,10 @@ func (c *card) line(p plot, line Line, colour string) {
 		radius = 4
 	}
 
-	c.add(`<path class="curve %s" d="%s"/>`, colour, p.path(line))
+	c.path("curve "+colour, p.path(line))
 	for _, point := range line.points() {
 		at := p.at(point.X, point.Y.Number)
-		c.add(`<circle class="dot %s" cx="%d" cy="%d" r="%g"/>`, colour, at.X, at.Y, radius)
+		c.svg.Shape("circle", svg.Class("dot "+colour), svg.Num("cx", at.X), svg.Num("cy", at.Y), svg.Num("r", radius))
 	}
 }
 

@@ -1,5 +1,7 @@
 package sketch
 
+import "github.com/ddsctl/ddsctl/lib/draw/svg"
+
 // The sizes of a diagram, in pixels.
 const (
 	boxPadding     = 4.0
@@ -107,17 +109,17 @@ func place(column []Part, x, middle float64) (boxes []box) {
 
 // arrow connects two boxes. The line of an idle part is dashed, and has no head.
 func (c *card) arrow(from, to box) {
-	const curve = `<path class="%s" d="M%.1f %.1fC%.1f %.1f %.1f %.1f %.1f %.1f"/>`
+	const curve = "M%.1f %.1fC%.1f %.1f %.1f %.1f %.1f %.1f"
 	x1, y1, x2, y2 := from.x+from.w, from.y+from.h/2, to.x, to.y+to.h/2
 
 	class := "link idle"
 	if !from.Idle && !to.Idle {
-		c.add(`<path class="head" d="M%.1f %.1fl-%g -3.5v7z"/>`, x2, y2, arrowLength)
+		c.path("head", svg.Path("M%.1f %.1fl-%g -3.5v7z", x2, y2, arrowLength))
 		class, x2 = "link", x2-arrowLength
 	}
 
 	bend := (x1 + x2) / 2
-	c.add(curve, class, x1, y1, bend, y1, bend, y2, x2, y2)
+	c.path(class, svg.Path(curve, x1, y1, bend, y1, bend, y2, x2, y2))
 }
 
 func (c *card) box(b box) {
