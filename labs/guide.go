@@ -17,7 +17,7 @@ func (l *Lab) Guide() string {
 	if l.files == nil {
 		return ""
 	}
-	text, _, err := labfile.ReadGuide(l.files)
+	text, err := labfile.ReadGuide(l.files)
 	if errors.Is(err, fs.ErrNotExist) {
 		return ""
 	}

@@ -20,9 +20,10 @@ func TestAGuideIsReadAsEditorsSaveIt(t *testing.T) {
 		"CRLF":            {strings.ReplaceAll(guide, "\n", "\r\n"), guide, ""},
 		"no-break spaces": {strings.NewReplacer("# ", "#\u00a0", "$ ", "$\u00a0").Replace(guide), guide, ""},
 		"UTF-16":          {wide, guide, ""},
-		"Windows-1252":    {strings.Replace(guide, "é", "\xe9", 1), guide, "is read as Windows-1252"},
-		"unknown encoding": {strings.Replace(guide, "é", "\x81\x90\x8f", 1), strings.Replace(guide, "é", "\ufffd", 1),
-			"some of its letters cannot be shown"},
+		"Windows-1252": {strings.Replace(guide, "é", "\xe9", 1),
+			"# a\n\nThe guide cannot be shown: guide.md is not UTF-8", "(line 1): save the file with the encoding UTF-8"},
+		"UTF-16 without a mark": {wide[2:],
+			"# a\n\nThe guide cannot be shown: guide.md is not UTF-8", "UTF-16 without a byte order mark"},
 		"too large": {guide + strings.Repeat("x", 1<<20),
 			"# a\n\nThe guide cannot be shown: guide.md is larger than 1 MiB", "is larger than 1 MiB"},
 	} {

@@ -134,7 +134,7 @@ func (l *Lab) File(name string) ([]byte, error) {
 	text, err := labfile.ReadText(l.files, name)
 	if name == GuideFile && err == nil {
 		var guide string
-		guide, _, err = labfile.ReadGuide(l.files)
+		guide, err = labfile.ReadGuide(l.files)
 		text = []byte(guide)
 	}
 	if err != nil {

@@ -23,6 +23,9 @@ func TestTextOfEveryEditorIsRead(t *testing.T) {
 	require.ErrorAs(t, err, &problems)
 	require.Equal(t, "lab.yaml:2:5", problems[0].Place())
 	require.Contains(t, problems[0].Text, "UTF-8")
+
+	_, err = diag.Text("lab.yaml", []byte("a\x00:\x00 \x001\x00"))
+	require.ErrorContains(t, err, "UTF-16 without a byte order mark: save the file with the encoding UTF-8")
 }
 
 func FuzzText(f *testing.F) {

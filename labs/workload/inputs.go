@@ -26,8 +26,6 @@ type Inputs struct {
 	Variables map[string]string `json:"variables,omitempty"`
 	// CSV is the text of the workload's CSV file, in UTF-8. Its first row has the headings.
 	CSV string `json:"csv,omitempty"`
-
-	guessedEncoding string // of the CSV file, if it was not Unicode
 }
 
 // Packed is a Spec that is encoded as JSON together with its Inputs, for the traffic client of a lab.

@@ -24,16 +24,15 @@ func (s Spec) withRows(file []byte) (Spec, error) {
 	if format := userfile.FormatOf(file); format != "" {
 		return s, fmt.Errorf("is %s: save it as CSV", format)
 	}
+
 	used := s.wordsInBraces()
 	if err := checkLimits(file, used); err != nil {
 		return s, err
 	}
-	text, guessed, err := userfile.DecodeCSV(file)
+
+	text, err := userfile.DecodeCSV(file)
 	if err != nil {
-		return s, fmt.Errorf("cannot be read: %w", err)
-	}
-	if len(guessed.Words) > 0 {
-		s.Inputs.guessedEncoding = guessed.Encoding
+		return s, err
 	}
 	t, err := tableBelowTitle(text, used)
 	if err != nil {
@@ -43,22 +42,15 @@ func (s Spec) withRows(file []byte) (Spec, error) {
 	return s.withColumnNames(), t.checkHeadings(used)
 }
 
-// checkLimits checks the number and the length of the lines, and the number of columns. It decodes only the start of
+// checkLimits checks the number and the length of the lines, and the number of columns. It keeps only the start of
 // the file, so that a huge one is refused at once.
 func checkLimits(file []byte, used words) error {
-	var lines int64
-	var done, start int
-	for end := range userfile.LineEnds(file) {
-		lines++
-		if err := cmp.Or(userfile.Rows.Check(lines), userfile.RowSize.Check(int64(end-done))); err != nil {
-			return err
-		}
-		if int64(done) < userfile.RowSize.Max() {
-			start = end
-		}
-		done = end
+	start, err := userfile.CheckCSVLines(file)
+	if err != nil {
+		return err
 	}
-	text, _, _ := userfile.DecodeCSV(file[:start]) // withRows reports the error
+
+	text, _ := userfile.DecodeCSV(start) // withRows reports the error
 	if _, err := tableBelowTitle(text, used); !errors.Is(err, errNoRows) {
 		return err
 	}

@@ -77,7 +77,7 @@ func meanSeconds(t *testing.T, work func(), times int) float64 {
 
 // Decoding a file of 100 MiB takes seconds, and allocates several times its size.
 func TestRowsPastALimitAreRefusedBeforeTheyAreDecoded(t *testing.T) {
-	const row = "Jos\xe9 Smith,36\r\n"
+	const row = "José Smith,36\r\n"
 	for want, rows := range map[string]string{
 		"more than 5000000 lines": "user,age\r\n" + strings.Repeat(row, int(userfile.Rows.Max())),
 		"more than 16384 columns": "user,age" + strings.Repeat(",a", 100_000) + "\r\n" + strings.Repeat(row, 4_900_000),

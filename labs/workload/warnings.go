@@ -11,14 +11,9 @@ import (
 )
 
 // Warnings describes what a valid workload may send differently than its author means: braces that can be a placeholder
-// or part of the text, and a CSV file whose encoding was guessed or whose last row may be a total. Call it on the
-// result of Bind.
+// or part of the text, and a CSV file whose last row may be a total. Call it on the result of Bind.
 func (s Spec) Warnings() []string {
 	var all []string
-	if encoding := s.Inputs.guessedEncoding; encoding != "" {
-		all = append(all, fmt.Sprintf("%s is not UTF-8, so it is read as %s: if that is wrong, save it as CSV UTF-8",
-			s.CSV, encoding))
-	}
 	names := append(Placeholders(), s.Names()...)
 	paths := s.paths()
 	texts := slices.Clone(paths)

@@ -1,37 +1,80 @@
 package userfile
 
 import (
+	"bufio"
+	"bytes"
 	"encoding/csv"
+	"errors"
 	"iter"
 	"regexp"
 	"slices"
 	"strings"
 
+	"golang.org/x/text/transform"
+
 	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
-// This file reads CSV files as people and spreadsheets save them: in the usual encodings, with any usual separator and
-// line ending, and with empty rows. Rosters and the rows of workloads are read with it.
+// This file reads CSV files as people and spreadsheets save them: with any usual separator and line ending, and with
+// empty rows. Rosters and the rows of workloads are read with it.
 //
-//	text, guessed, err := userfile.DecodeCSV(file)
+//	text, err := userfile.DecodeCSV(file)
 //	for row := range userfile.SniffCSV(text).Rows(text) {
 
 // CSVSeparators are the usual separators, in the order of preference.
 const CSVSeparators = ";,\t|"
 
-// DecodeCSV returns the text of a file, as DecodeText does.
-func DecodeCSV(file []byte) (string, EncodingGuess, error) {
-	text, guessed, err := DecodeText(file)
+// DecodeCSV is like DecodeText, but ends each line with a line feed. Its error has a hint for users of spreadsheets.
+func DecodeCSV(file []byte) (string, error) {
+	text, err := DecodeText(file)
+	if err != nil {
+		return "", hint.Wrap(err, "save it as CSV UTF-8")
+	}
+
+	text = WithLineFeeds(text)
 	line, rest, found := strings.Cut(text, "\n")
 	if found && len(line) == len("sep=;") && strings.HasPrefix(strings.ToLower(line), "sep=") {
 		text = "\n" + rest // Excel's own note about the separator; the line numbers stay
 	}
-	return text, guessed, hint.Wrap(err, "save it as CSV UTF-8")
+	return text, nil
+}
+
+// CheckCSVLines checks the limits Rows and RowSize without keeping the text, so that a huge file is refused at once. It
+// returns the first lines, which can be passed to DecodeCSV.
+func CheckCSVLines(file []byte) (start []byte, err error) {
+	lines := bufio.NewScanner(transform.NewReader(bytes.NewReader(file), byItsMark()))
+	lines.Split(scanAnyLines)
+	lines.Buffer(nil, int(RowSize.Max()))
+
+	var count int64
+	for lines.Scan() {
+		count++
+		if err := Rows.Check(count); err != nil {
+			return nil, err
+		}
+		if int64(len(start)) < RowSize.Max() {
+			start = append(append(start, lines.Bytes()...), '\n')
+		}
+	}
+
+	if errors.Is(lines.Err(), bufio.ErrTooLong) {
+		return nil, RowSize.Check(RowSize.Max() + 1)
+	}
+	return start, lines.Err()
+}
+
+// scanAnyLines is like bufio.ScanLines, but also ends a line at a carriage return that no line feed follows.
+func scanAnyLines(data []byte, atEOF bool) (advance int, line []byte, err error) {
+	end := bytes.IndexAny(data, "\r\n")
+	if end >= 0 && end+1 < len(data) && data[end] == '\r' && data[end+1] != '\n' {
+		return end + 1, data[:end], nil
+	}
+	return bufio.ScanLines(data, atEOF)
 }
 
 // CSVDialect is how a file separates its cells.
 type CSVDialect struct {
-	// Separator is one of Separators.
+	// Separator is one of CSVSeparators.
 	Separator rune
 	// Spaced means that spaces follow each separator, as in `a, "b"`. They are not part of the cells.
 	Spaced bool
@@ -54,7 +97,7 @@ func FilledCells(cell string) bool { return strings.TrimSpace(cell) != "" }
 var IsSummaryRow = regexp.MustCompile(`(?i)^(?:(?:grand )?totale?|sum|summe|count|average|mean|anzahl|gesamt|insgesamt|` +
 	`totaal|razem|toplam)(?: students)?[ :=\d]*$`)
 
-// Rows yields the rows of a text from Decode, except for empty ones. It allows quotes inside a cell, as in
+// Rows yields the rows of a text from DecodeCSV, except for empty ones. It allows quotes inside a cell, as in
 // `Robert "Bob" Kahn`.
 func (d CSVDialect) Rows(text string) iter.Seq[CSVRow] {
 	return func(yield func(CSVRow) bool) {

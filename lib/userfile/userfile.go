@@ -1,5 +1,5 @@
-// Package userfile reads the files of users, and defines the limits for them. A file may come from a stranger, or be
-// the wrong one, so none is read without a limit.
+// Package userfile reads the files of users: it defines the limits for them, decodes their text and splits CSV into
+// rows. A file may come from a stranger, or be the wrong one, so none is read without a limit.
 //
 //	text, err := userfile.Read("loss.yaml", userfile.Text)
 //

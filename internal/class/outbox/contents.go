@@ -57,13 +57,15 @@ const (
 	TooMany    = "too many"
 	Link       = "a link"
 	NotText    = "not text"
+	NotUTF8    = "not UTF-8"
 	Unreadable = "unreadable"
 )
 
 var remedies = map[string]string{
 	TooLarge: fmt.Sprintf("shorten your files to %d KiB in all", exercise.MaxSource>>10),
 	TooMany:  "move the files that you do not need out of the folder",
-	NotText:  "save it as text, or move it out of the folder",
+	NotText:  "save it as UTF-8 text, or move it out of the folder",
+	NotUTF8:  "save it with the encoding UTF-8",
 	Link:     "replace the link with a copy of the file",
 }
 

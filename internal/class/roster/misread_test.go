@@ -39,14 +39,14 @@ const (
 	openQuote = `a quote (") is not closed at the end of its cell; close it, or remove it`
 	extraCell = `it has 3 cells, but the headings have 2; put a text that contains "," in quotes, or add a heading`
 	asText    = "; import the original file, or one in which the column is text"
-	guessed   = "\nthe file is not UTF-8, so its encoding was guessed: %s; if names are wrong, save it as CSV UTF-8 or .xlsx"
+	notUTF8   = "error: the file is not UTF-8, but perhaps Windows-1252 (line 2)\nsave it as CSV UTF-8 or .xlsx"
 	leftOut   = "\nline %d was left out, because it is not a student: %q"
 )
 
 func TestAFileIsReadRightOrTheMessageNamesTheCause(t *testing.T) {
 	for name, want := range map[string]string{
-		"windows-1250.csv": "Łukasz Przykład/1 + Jiří Vzorový/2" + fmt.Sprintf(guessed, "Windows-1250 gives Łukasz, Przykład, Jiří, Vzorový"),
-		"windows-1251.csv": "Тест Пример/1" + fmt.Sprintf(guessed, "Windows-1251 gives Тест, Пример"),
+		"windows-1250.csv": notUTF8,
+		"windows-1251.csv": notUTF8,
 		"open-quote.csv":   oneBad + "line 2: " + openQuote,
 		"extra-cell.csv":   twoBad + "line 2: " + extraCell + "\n  line 3: " + extraCell,
 		"row-numbers.csv":  "Test Alpha/ + Demo Beta/",
@@ -104,7 +104,7 @@ func TestOtherFormsOfTheSameMistakes(t *testing.T) {
 		"Ada\nPage 1 of 2\nAlan\n2 students\n":               "Ada/ + Alan/" + fmt.Sprintf(leftOut, 2, "Page 1 of 2") + fmt.Sprintf(leftOut, 4, "2 students"),
 		"Name,Number\nTest Student,\nSum,18150\n\nCount Ada": "Test Student/ + Sum/18150 + Count Ada/",
 		// Lost and stray characters.
-		"Name,Number\nAda Lovelace,1815\nAlan\x00 Turing,1912\nGrace Hopper,1906\n": oneBad + "line 3: name: the invisible character U+0000 is not allowed; type the name again",
+		"Name,Number\nAda Lovelace,1815\nAlan\x01 Turing,1912\nGrace Hopper,1906\n": oneBad + "line 3: name: the invisible character U+0001 is not allowed; type the name again",
 		"Name\nM\ufffdller\n": "M\ufffdller/\nline 2: letters of M\ufffdller were lost when the file was saved in another encoding",
 	} {
 		t.Run(file, func(t *testing.T) { require.Equal(t, want, result([]byte(file))) })
@@ -128,7 +128,7 @@ func TestTheErrorOfASpreadsheetIsAnEmptyCell(t *testing.T) {
 	require.Contains(t, result([]byte("Name,Number\n#REF!,2\nAda,1\n")), "line 2: student: the name is missing")
 }
 
-func TestTheEncodingIsGuessedFromTheSpelling(t *testing.T) {
+func TestAListInAnotherEncodingIsRefusedAndReadAsUTF8(t *testing.T) {
 	for page, lists := range map[*charmap.Charmap][]string{
 		charmap.Windows1252: {"Jürgen Groß", "Émile Lefèvre\nSøren Ødegård\nIgnacio Muñoz\nJoão Gonçalves", "JÜRGEN WEIß", "Þór Guðmundsson", "Róisín O’Neill"},
 		charmap.Windows1250: {"Łukasz Wójcik", "Žofia Dvořáková", "Győző Szűcs\nŁucja Müller"},
@@ -141,18 +141,20 @@ func TestTheEncodingIsGuessedFromTheSpelling(t *testing.T) {
 			t.Run(names, func(t *testing.T) {
 				file, err := page.NewEncoder().String("Name\n" + names)
 				require.NoError(t, err)
-				students, _, _ := strings.Cut(result([]byte(file)), "\n")
+				require.Equal(t, notUTF8, result([]byte(file)))
+
+				students, _, _ := strings.Cut(result([]byte("Name\n"+names)), "\n")
 				require.Equal(t, strings.ReplaceAll(names, "\n", "/ + ")+"/", students)
 			})
 		}
 	}
-	require.Contains(t, result([]byte("Name\rJ\x9argen\r")), "Jörgen/\n", "the line ends of an old Mac decide a tie")
+	require.Equal(t, "error: the file is not UTF-8 text: it has zero bytes, like UTF-16 without a byte order mark (line 1)\n"+
+		"save it as CSV UTF-8 or .xlsx", result([]byte("A\x00d\x00a\x00")))
 	for encoding, name := range map[string]string{
 		"GBK": "\xd5\xc5\xce\xb0\n\xc0\xee\xc3\xf7", "Shift JIS": "\x8eR\x93c\x91\xbe\x98Y", "Windows-1255": "\xe3\xe5\xe3 \xeb\xe4\xef",
-		"UTF-8 and Windows-1252": "J\xc3\xbcrgen M\xc3\xbcller\nZo\xeb",
+		"UTF-8 and Windows-1252": "J\xc3\xbcrgen Zo\xeb",
 	} {
-		require.Equal(t, "error: the file is not UTF-8, and the encoding of its letters is unknown (the first is in line 2)\nsave it as CSV UTF-8 or .xlsx",
-			result([]byte("Name\n"+name)), encoding)
+		require.Equal(t, notUTF8, result([]byte("Name\n"+name)), encoding)
 	}
 }
 

@@ -1,6 +1,6 @@
-// Package roster reads lists of students as universities hand them out, and compares them with a class. It reads CSV in
-// the usual encodings and .xlsx files, finds the columns by their headings, and names every bad row and everything that
-// it guesses or leaves out. It neither reads files nor uses the network.
+// Package roster reads lists of students as universities hand them out, and compares them with a class. It reads CSV
+// and .xlsx files, finds the columns by their headings, and names every bad row and everything that it guesses or
+// leaves out. It neither reads files nor uses the network.
 package roster
 
 import (
@@ -40,8 +40,8 @@ func Read(file []byte) ([]class.Listed, error) {
 	return list, err
 }
 
-// ReadWithNotes is like [Read], and also returns what the user should check: a guessed encoding, and the columns,
-// lines and sheets that were left out.
+// ReadWithNotes is like [Read], and also returns what the user should check: the columns, lines and sheets that were
+// left out.
 func ReadWithNotes(file []byte) (list []class.Listed, notes []string, err error) {
 	if len(file) > MaxFile {
 		return nil, nil, hint.Wrap(fmt.Errorf("the file has more than %d MB", MaxFile>>20), shorten)
@@ -94,14 +94,9 @@ var errEmpty = errors.New("the list has headings, but no students")
 
 // ofText returns the table with the separator that gives most known headings, and then most columns.
 func (r *reading) ofText(file []byte) ([]*layout, error) {
-	const saveAsUTF8 = "save it as CSV UTF-8 or .xlsx"
-	text, guessed, err := userfile.DecodeCSV(file)
+	text, err := userfile.DecodeCSV(file)
 	if err != nil {
-		return nil, hint.Wrap(err, saveAsUTF8)
-	}
-	if len(guessed.Words) > 0 {
-		r.note("the file is not UTF-8, so its encoding was guessed: %s gives %s; if names are wrong, %s",
-			guessed.Encoding, strings.Join(guessed.Words, ", "), saveAsUTF8)
+		return nil, hint.Wrap(fmt.Errorf("the file %w", err), "save it as CSV UTF-8 or .xlsx")
 	}
 	tables, err := separated(text)
 	if err != nil {

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/ddsctl/ddsctl/internal/class"
@@ -54,8 +53,7 @@ func encoded(t testing.TB, order unicode.Endianness, bom unicode.BOMPolicy, text
 }
 
 func TestListsOfUniversitiesAreRead(t *testing.T) {
-	western, err := charmap.Windows1252.NewEncoder().Bytes([]byte("Name;Vorname;Matrikelnummer;Gruppe\r\nMüller;Jürgen;0123456;A\r\nLefèvre;Émile;0123457;B\r\n"))
-	require.NoError(t, err)
+	german := []byte("\ufeffName;Vorname;Matrikelnummer;Gruppe\r\nMüller;Jürgen;0123456;A\r\nLefèvre;Émile;0123457;B\r\n")
 	jurgen := []class.Listed{{Line: 2, Name: "Jürgen Müller", Number: "0123456", Group: "A"}, {Line: 3, Name: "Émile Lefèvre", Number: "0123457", Group: "B"}}
 	ada := []class.Listed{{Line: 2, Name: "Ada Lovelace", Number: "1815", Email: "ada@example.org", Group: "Group A, Group B"}}
 	for name, test := range map[string]struct {
@@ -75,9 +73,8 @@ func TestListsOfUniversitiesAreRead(t *testing.T) {
 		"HIS":                            {[]byte("startHISsheet\nmtknr;sortname;nachname;vorname;bewertung\n1815;Lovelace,Ada;Lovelace;Ada;\nendHISsheet\n"), []class.Listed{{Line: 3, Name: "Ada Lovelace", Number: "1815"}}},
 		"CAMPUSonline": {[]byte("REGISTRATION_NUMBER_OF_STUDENT;FAMILY_NAME_OF_STUDENT;FIRST_NAME_OF_STUDENT;EMAIL_ADDRESS_OF_STUDENT;GRADE\n01815;Lovelace;Ada;ada@example.org;\n"),
 			[]class.Listed{{Line: 2, Name: "Ada Lovelace", Number: "01815", Email: "ada@example.org"}}},
-		"German, Windows-1252":   {western, jurgen},
+		"German, CSV UTF-8":      {german, jurgen},
 		"German, UTF-16 BE":      {encoded(t, unicode.BigEndian, unicode.UseBOM, "Name\tVorname\tMatrikelnummer\tGruppe\nMüller\tJürgen\t0123456\tA\nLefèvre\tÉmile\t0123457\tB\n"), jurgen},
-		"German, UTF-16, no BOM": {encoded(t, unicode.LittleEndian, unicode.IgnoreBOM, "Name\tVorname\tMatrikelnummer\tGruppe\nMüller\tJürgen\t0123456\tA\nLefèvre\tÉmile\t0123457\tB\n"), jurgen},
 		"a title above, old Mac": {[]byte("Teilnehmerliste: Verteilte Systeme\r\rNr.;Gruppe;Vorname;Nachname;Matrikel-Nr.\r1;A;Ada;Lovelace;1815\r"), []class.Listed{{Line: 4, Name: "Ada Lovelace", Number: "1815", Group: "A"}}},
 		"Excel's separator":      {[]byte("sep=;\nName;E-Mail\nAda Lovelace;ada@example.org\n"), []class.Listed{{Line: 3, Name: "Ada Lovelace", Email: "ada@example.org"}}},
 		"numbers as text":        {[]byte("Name,Student ID\n\"Lovelace, Ada\",\"=\"\"01815\"\"\"\n"), []class.Listed{{Line: 2, Name: "Ada Lovelace", Number: "01815"}}},

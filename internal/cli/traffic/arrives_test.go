@@ -134,15 +134,13 @@ func TestRowsAreReadAsPeopleSaveThem(t *testing.T) {
 		}
 		return a
 	}
-	guessed := gives("name\r\nJos\xe9\r\n", "José")
-	guessed.says = "rows.csv is not UTF-8, so it is read as Windows-1252"
 	total := gives("name;n\nada;1\nTotal;1\n;\n", "ada", "Total")
 	total.says = "line 3 of rows.csv looks like a total"
 	checkArrivals(t, map[string]arrival{
 		"total":                     total,
 		"total among the rows":      gives("name;n\nTotal;1\nada;1\n", "Total", "ada"),
 		"100,000 rows, above 1 MiB": gives("name,password\n"+strings.Repeat("ada,0123456789abc\n", 100_000), "ada"),
-		"Windows-1252":              guessed,
+		"CSV UTF-8":                 gives("\ufeffname\r\nJosé\r\n", "José"),
 		"UTF-16":                    gives("\xff\xfen\x00a\x00m\x00e\x00\t\x00b\x00\n\x00\xe9\x00\t\x001\x00", "é"),
 		"empty rows":                gives("name,city\r\nada,London\r\n,\r\n", "ada", "ada"),
 		"semicolons":                gives("name;city\r\nada;London\r\n", "ada"),
@@ -163,14 +161,16 @@ func TestRowsAreReadAsPeopleSaveThem(t *testing.T) {
 		"placeholder and column": {file: "keys: {count: 1}\nmix: [{path: '/{key}/{Key}'}]", rows: "Key\nada\n",
 			want: []string{"/key:0/ada"}},
 
-		"other case":       {file: file, rows: "Name\nada\n", fails: "did you mean {Name}?"},
-		"no headings":      {file: file, rows: "ada@example.org,x\nbob,y\n", fails: "first line must name the columns"},
-		"too many cells":   {file: file, rows: "name\nada\n\n1,5\n", fails: "more cells in line 4"},
-		"too few cells":    {file: file, rows: "name,b\nada,1\nTotal\n", fails: "only 1 of 2 cells in line 3"},
-		"open quote":       {file: file, rows: "name\n\"ada\nbob\n", fails: "a quote in line 2"},
-		"workbook":         {file: file, rows: "PK\x03\x04", fails: "is a workbook (.xlsx): save it as CSV"},
-		"unknown encoding": {file: file, rows: "name\n\x8e\x52\x93\x63\x81\x40\n", fails: "is not UTF-8"},
-		"taken heading":    {file: `mix: [{path: "/{key}"}]`, rows: "key\n1\n", fails: "rename the column"},
+		"other case":      {file: file, rows: "Name\nada\n", fails: "did you mean {Name}?"},
+		"no headings":     {file: file, rows: "ada@example.org,x\nbob,y\n", fails: "first line must name the columns"},
+		"too many cells":  {file: file, rows: "name\nada\n\n1,5\n", fails: "more cells in line 4"},
+		"too few cells":   {file: file, rows: "name,b\nada,1\nTotal\n", fails: "only 1 of 2 cells in line 3"},
+		"open quote":      {file: file, rows: "name\n\"ada\nbob\n", fails: "a quote in line 2"},
+		"workbook":        {file: file, rows: "PK\x03\x04", fails: "is a workbook (.xlsx): save it as CSV"},
+		"Windows-1252":    {file: file, rows: "name\r\nJos\xe9\r\n", fails: "rows.csv is not UTF-8, but perhaps"},
+		"UTF-16, no mark": {file: file, rows: "n\x00a\x00m\x00e\x00", fails: "without a byte order mark"},
+		"Shift JIS":       {file: file, rows: "name\n\x8e\x52\x93\x63\x81\x40\n", fails: "is not UTF-8"},
+		"taken heading":   {file: `mix: [{path: "/{key}"}]`, rows: "key\n1\n", fails: "rename the column"},
 	})
 }
 

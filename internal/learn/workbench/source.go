@@ -2,13 +2,11 @@ package workbench
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"io/fs"
 	"os"
 	"path"
 	"slices"
-	"strings"
 	"unicode"
 	"unicode/utf8"
 
@@ -20,8 +18,8 @@ import (
 // forRest is the part of the limit that stays free for the line about the files that do not fit.
 const forRest = 64
 
-// Source returns the files as an instructor gets it, with the main file first. Files that are not text, or do not fit
-// into the limits, are only named.
+// Source returns the files as an instructor gets it, with the main file first. Files that are not Unicode text, or do
+// not fit into the limits, are only named.
 func (f Files) Source() []exercise.SourceFile {
 	var names []string
 	_ = f.Walk(func(name string, _ fs.FileInfo) error { // the build reports a folder that cannot be read
@@ -66,29 +64,22 @@ func (f Files) sourceFile(name string, room int) exercise.SourceFile {
 		return omitted(outbox.Unreadable)
 	}
 
-	file := exercise.SourceFile{Name: name}
-	file.Text, file.Encoding = inUTF8(content)
+	text, err := userfile.DecodeText(content)
 	switch {
-	case file.Encoding != "" && strings.ContainsFunc(file.Text, isBinary):
+	case err != nil && bytes.ContainsFunc(content, isBinary):
 		return omitted(outbox.NotText)
-	case file.Size() > room:
+	case err != nil:
+		return omitted(outbox.NotUTF8)
+	}
+
+	file := exercise.SourceFile{Name: name, Text: text}
+	if !utf8.Valid(content) {
+		file.Encoding = "UTF-16"
+	}
+	if file.Size() > room {
 		return omitted(outbox.TooLarge)
 	}
 	return file
-}
-
-// inUTF8 returns the text of a file, and its encoding unless that is UTF-8. If the encoding is unknown, the code stays
-// readable, and the other letters are replaced.
-func inUTF8(content []byte) (text, encoding string) {
-	if utf8.Valid(content) && bytes.IndexByte(content, 0) < 0 {
-		return string(content), ""
-	}
-
-	text, guess, err := userfile.DecodeText(content)
-	if err != nil || strings.ContainsFunc(text, isBinary) {
-		return strings.ToValidUTF8(string(content), "\uFFFD"), "an unknown encoding"
-	}
-	return text, cmp.Or(guess.Encoding, "UTF-16")
 }
 
 func isBinary(r rune) bool { return unicode.IsControl(r) && !unicode.IsSpace(r) }

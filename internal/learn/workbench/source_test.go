@@ -13,20 +13,16 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
-func TestSourceInAnotherEncodingIsConverted(t *testing.T) {
+func TestSourceIsSentOnlyIfItIsUnicode(t *testing.T) {
 	long := strings.Repeat("x", exercise.MaxSource*3/4)
 	for content, want := range map[string]exercise.SourceFile{
-		"# -*- coding: cp1252 -*-\n# L\xf6sung f\xfcr \xdcbung 1\nimport os\n": {
-			Text: "# -*- coding: cp1252 -*-\n# Lösung für Übung 1\nimport os\n", Encoding: "Windows-1252",
-		},
+		"# L\xf6sung\nimport os\n":                      {Omitted: outbox.NotUTF8},
 		"\xff\xfe#\x00 \x00\xf6\x00\n\x00":              {Text: "# ö\n", Encoding: "UTF-16"},
 		"\xff\xfe" + strings.Repeat("x\x00", len(long)): {Text: long, Encoding: "UTF-16"},
-		"# \x89\xf0\x93\x9a\nimport os\n": {
-			Text: "# \uFFFD\nimport os\n", Encoding: "an unknown encoding",
-		},
-		"# für\r\n":                       {Text: "# für\r\n"},
-		"\x7fELF\x02\x01\x01\x00\x00\x00": {Omitted: outbox.NotText},
-		strings.Repeat("x", 80_000):       {Omitted: outbox.TooLarge},
+		"#\x00 \x00a\x00":                               {Omitted: outbox.NotText},
+		"# für\r\n":                                     {Text: "# für\r\n"},
+		"\x7fELF\x02\x01\x01\x00\x00\x00":               {Omitted: outbox.NotText},
+		strings.Repeat("x", 80_000):                     {Omitted: outbox.TooLarge},
 	} {
 		dir := t.TempDir()
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "send_code.py"), []byte(content), 0o600))

@@ -1,9 +1,9 @@
 package labfile
 
 import (
+	"fmt"
 	"io/fs"
 	"regexp"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
@@ -12,20 +12,17 @@ import (
 // key, which also turns the next space into such a one.
 var noBreakSpace = regexp.MustCompile(`(?m)^(#+|\$)\x{a0}`)
 
-// ReadGuide returns the guide of a folder in UTF-8, and a warning if its letters may be wrong.
-func ReadGuide(files fs.FS) (text, warning string, err error) {
+// ReadGuide returns the guide of a folder in UTF-8, with a line feed at the end of each line.
+func ReadGuide(files fs.FS) (string, error) {
 	file, err := ReadText(files, Guide)
 	if err != nil {
-		return "", "", err
+		return "", err
 	}
-	const remedy = ": save the file with the encoding UTF-8"
-	text, guessed, unknown := userfile.DecodeText(file)
-	if guessed.Encoding != "" {
-		warning = "is not UTF-8, so it is read as " + guessed.Encoding + remedy
+
+	text, err := userfile.DecodeText(file)
+	if err != nil {
+		return "", fmt.Errorf("%s %w: save the file with the encoding UTF-8", Guide, err)
 	}
-	if unknown != nil { // its commands and most of its text can still be used
-		text, _, err = userfile.DecodeText([]byte(strings.ToValidUTF8(string(file), "\ufffd")))
-		warning = "is not UTF-8, so some of its letters cannot be shown" + remedy
-	}
-	return noBreakSpace.ReplaceAllString(text, "$1 "), warning, err
+
+	return noBreakSpace.ReplaceAllString(userfile.WithLineFeeds(text), "$1 "), nil
 }

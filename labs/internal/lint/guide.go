@@ -43,7 +43,7 @@ func (l *linter) diagrams(guide string) {
 }
 
 func (l *linter) guide() {
-	text, warning, err := labfile.ReadGuide(l.folder.Files)
+	text, err := labfile.ReadGuide(l.folder.Files)
 	if errors.Is(err, fs.ErrNotExist) {
 		if l.lab != nil {
 			l.warn(labfile.Guide, "is missing: a guide explains what to predict, do and watch, and why it happens")
@@ -53,9 +53,6 @@ func (l *linter) guide() {
 	if err != nil {
 		l.found = append(l.found, diag.Problem{File: l.file(labfile.Guide), Severity: diag.Error, Text: err.Error()})
 		return
-	}
-	if warning != "" {
-		l.warn(labfile.Guide, "%s", warning)
 	}
 	l.diagrams(text)
 	if l.lab != nil && (l.lab.Implement != nil || l.lab.Design != nil) { // its guide is the contract or the brief
