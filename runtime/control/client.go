@@ -35,8 +35,8 @@ type waiting struct {
 }
 
 // Dial starts a client on stream and takes ownership of it. It returns immediately. If the other side is not a helper,
-// or a helper with another version, the first call returns an error. The client closes when ctx is done, when the
-// stream ends, or when Close is called.
+// the first call returns an error. A call that the helper's version cannot serve returns ErrOtherVersion. The client
+// closes when ctx is done, when the stream ends, or when Close is called.
 func Dial(ctx context.Context, stream io.ReadWriteCloser) *Client {
 	c := &Client{
 		out:     &writer{out: stream},

@@ -30,7 +30,9 @@ const DefaultSocket = "/run/ddsctl/control.sock"
 // Protocol is the name of the protocol in the hello message.
 const Protocol = "ddsctl-control"
 
-// Version is the version of the messages. Two sides with different versions refuse to talk.
+// Version is the version of the protocol. Two sides with different versions refuse to talk. A helper refuses unknown
+// methods and arguments by itself, so increase it only if ddsctl would misread a running helper: for example, if it
+// comes to rely on a new field of a reply.
 const Version = 1
 
 // MaxMessage is the maximum size of a message in bytes, including the newline. Sending a larger message returns an

@@ -89,14 +89,16 @@ func TestWhatCannotBeServedSaysWhy(t *testing.T) {
 	}{
 		{"subtract", CodeMethod, nil},
 		{"count", CodeMethod, 3}, // a stream, used as a call
-		{"add", CodeArguments, map[string]int{"C": 1}},
-		{"add", CodeArguments, "two"},
+		{"add", CodeMethod, map[string]int{"C": 1}},
+		{"add", CodeMethod, "two"},
 		{"panic", CodeFailed, nil},
 	} {
 		err := client.Call(t.Context(), c.method, c.args, nil)
 		var told *Error
 		require.ErrorAs(t, err, &told, c.method)
 		require.Equal(t, c.code, told.Code, c.method)
+		require.Equal(t, c.code == CodeMethod, errors.Is(err, ErrOtherVersion), c.method)
+		require.Equal(t, c.code == CodeMethod, strings.Contains(hint.Of(err), "ddsctl lab up"), c.method)
 	}
 	// The helper still works.
 	require.NoError(t, client.Call(t.Context(), "add", sum{1, 1}, nil))
@@ -210,8 +212,20 @@ func TestAnotherVersionIsRefusedWithAHint(t *testing.T) {
 	client := Dial(t.Context(), here)
 	defer client.Close()
 	err := client.Call(t.Context(), "add", sum{}, nil)
-	require.ErrorContains(t, err, "version")
+	require.ErrorIs(t, err, ErrOtherVersion)
 	require.Contains(t, hint.Of(err), "ddsctl lab up")
+}
+
+func TestARelayedRefusalNamesTheOtherVersionOnce(t *testing.T) {
+	far := join(t, handlers())
+	relay := join(t, Handlers{"subtract": Func(func(ctx context.Context, s sum) (struct{}, error) {
+		return struct{}{}, far.Call(ctx, "subtract", s, nil)
+	})})
+
+	err := relay.Call(t.Context(), "subtract", sum{}, nil)
+	require.ErrorIs(t, err, ErrOtherVersion)
+	require.Equal(t, 1, strings.Count(err.Error(), ErrOtherVersion.Error()), err)
+	require.Contains(t, hint.Of(err), "ddsctl attach")
 }
 
 func TestWhatIsNotAHelperIsSaidSo(t *testing.T) {

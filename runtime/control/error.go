@@ -3,6 +3,7 @@ package control
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
 )
@@ -10,7 +11,7 @@ import (
 // Codes of errors that callers may need to distinguish.
 const (
 	CodeFailed    = "failed"
-	CodeMethod    = "unknown-method"
+	CodeMethod    = "unknown-method" // or arguments that the method cannot decode
 	CodeArguments = "bad-arguments"
 	CodeCanceled  = "canceled"
 	CodeBusy      = "busy"
@@ -18,6 +19,10 @@ const (
 
 // ErrClosed means that the connection to the helper ended before the call did.
 var ErrClosed = errors.New("the connection to the lab's helper was closed")
+
+// ErrOtherVersion means that a helper and this ddsctl differ in version, and cannot work together.
+var ErrOtherVersion = hint.Wrap(errors.New("another version of ddsctl started this lab"),
+	"run `ddsctl lab up` again, or `ddsctl attach` if it is an attached project")
 
 // Error is a handler's error as it is sent over the stream. It includes the hint, which hint.Of finds on the other
 // side. A handler that returns an *Error (wrapped or not) chooses the Code.
@@ -29,8 +34,16 @@ type Error struct {
 
 func (e *Error) Error() string { return e.Text }
 
-// Is reports a canceled call as context.Canceled.
-func (e *Error) Is(target error) bool { return target == context.Canceled && e.Code == CodeCanceled }
+// Is reports a canceled call as context.Canceled, and an unknown one as ErrOtherVersion.
+func (e *Error) Is(target error) bool {
+	switch e.Code {
+	case CodeCanceled:
+		return target == context.Canceled
+	case CodeMethod:
+		return target == ErrOtherVersion
+	}
+	return false
+}
 
 // outgoing converts a handler's error into the form that is sent.
 func outgoing(err error) *Error {
@@ -50,8 +63,11 @@ func outgoing(err error) *Error {
 
 // incoming converts a received error into a Go error with its hint.
 func incoming(e *Error) error {
-	if e.Hint != "" {
+	switch {
+	case e.Hint != "":
 		return hint.Wrap(e, "%s", e.Hint)
+	case e.Code == CodeMethod:
+		return fmt.Errorf("%w: %w", ErrOtherVersion, e)
 	}
 	return e
 }

@@ -31,7 +31,7 @@ func Merge(all ...Handlers) Handlers {
 }
 
 // Func returns a handler for a function with a single result. If the arguments cannot be decoded into A (for example
-// because of unknown fields), the caller gets an error with CodeArguments. Use struct{} for no arguments.
+// because of unknown fields), the caller gets ErrOtherVersion. Use struct{} for no arguments.
 func Func[A, R any](f func(ctx context.Context, args A) (R, error)) Handler {
 	return Handler{call: func(ctx context.Context, raw json.RawMessage) (any, error) {
 		args, err := decode[A](raw)
@@ -62,7 +62,7 @@ func decode[A any](raw json.RawMessage) (A, error) {
 	d := json.NewDecoder(bytes.NewReader(raw))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&args); err != nil {
-		return args, &Error{Code: CodeArguments, Text: fmt.Sprintf("arguments: %v", err)}
+		return args, &Error{Code: CodeMethod, Text: fmt.Sprintf("arguments: %v", err)}
 	}
 	return args, nil
 }

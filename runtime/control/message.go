@@ -8,8 +8,6 @@ import (
 	"fmt"
 	"io"
 	"sync"
-
-	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
 // message is one line. The fields that are set determine its kind: Hello; a call (ID, Call, Args); its Cancel or
@@ -80,10 +78,8 @@ func (r *reader) hello() error {
 		return fmt.Errorf("the other side does not speak %s", Protocol)
 	}
 	if m.Version != Version {
-		err := fmt.Errorf("the other side speaks %s version %d, this one version %d", Protocol, m.Version, Version)
-		return hint.Wrap(err, "the lab was started by another version of ddsctl: "+
-			"restart it with `ddsctl lab down --keep-volumes` and `ddsctl lab up`, "+
-			"or run `ddsctl attach` again if it is an attached project")
+		return fmt.Errorf("%w: the other side speaks %s version %d, this one version %d",
+			ErrOtherVersion, Protocol, m.Version, Version)
 	}
 	return nil
 }

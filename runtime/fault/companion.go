@@ -12,6 +12,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
@@ -82,8 +83,8 @@ func (c companion) start(ctx context.Context, e Engine, node engine.Detail, last
 	err := untilReady(ctx, func(ctx context.Context, stdout, stderr io.Writer) (int, error) {
 		return c.run(ctx, e, node, words, stdout, stderr)
 	})
-	if errors.Is(err, errNoProgram) {
-		return errOldHelper
+	if errors.Is(err, errNoProgram) { // the image is the helper's
+		return control.ErrOtherVersion
 	}
 	return err
 }
@@ -110,7 +111,7 @@ func (c companion) stop(ctx context.Context, e Engine, node engine.Detail, befor
 	// The program restores the node when it ends, unless it was killed.
 	var said bytes.Buffer
 	code, err := c.run(ctx, e, node, []string{"--restore"}, &said, &said)
-	if err == nil && code != 0 && code != exitUsage { // an older program cannot have changed anything
+	if err == nil && code != 0 && code != exitUsage { // a program without the role has changed nothing
 		err = failure(code, said.String())
 	}
 	if err != nil {

@@ -73,10 +73,8 @@ func (g guest) start(ctx context.Context, e Engine, node engine.Detail, before B
 	return launch(ctx, e, node.ID, g.command(g.file(before), before, append(slices.Clone(words), "--remove")...))
 }
 
-var (
-	errInCluster = hint.Wrap(errors.New("labs in a cluster do not support this fault"), "`ddsctl fault kinds` lists others")
-	errOldHelper = hint.Wrap(errors.New("the lab's helpers are from another version of ddsctl, which does not support this fault"), "`ddsctl lab up` updates them")
-)
+var errInCluster = hint.Wrap(errors.New("labs in a cluster do not support this fault"),
+	"`ddsctl fault kinds` lists others")
 
 // detail returns the details of a node. A container on an attached network has no label that names the project.
 func (i *Injector) detail(ctx context.Context, id string) (engine.Detail, error) {
@@ -103,12 +101,6 @@ func (g guest) copy(ctx context.Context, e Engine, copier Copier, node engine.De
 	helper, err := wireHelper(ctx, e, node)
 	if err != nil {
 		return err
-	}
-	// An older program could not remove its own file. This command does nothing if it is known.
-	if code, _, err := asRoot(ctx, e, helper.ID, g.command(ownProgram, Before{Path: "/run/none"}, "--stop")); err != nil {
-		return err
-	} else if code != 0 {
-		return errOldHelper
 	}
 	err = copier.CopyFile(ctx, helper.ID, ownProgram, node.ID, g.file(before))
 	if err != nil && isReadOnly(err) {

@@ -23,13 +23,6 @@ func TestAStressThatDoesNotStartLeavesNothingBehind(t *testing.T) {
 	require.Empty(t, w.files)
 	require.Empty(t, w.records)
 
-	w.oldHelper = true
-	_, err = w.injector().Inject(t.Context(), spec)
-	require.ErrorContains(t, err, "another version")
-	require.Empty(t, w.files)
-	require.Empty(t, w.records)
-	w.oldHelper = false
-
 	clear(w.fail)
 	w.fail["copy to r3"] = errors.New("container rootfs is marked read-only")
 	_, err = w.injector().Inject(t.Context(), spec)

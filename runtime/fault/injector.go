@@ -129,10 +129,6 @@ func (i *Injector) injectLinks(ctx context.Context, kind LinkKind, spec Spec) ([
 			return nil, errors.Join(err, i.takeBack(ctx, done))
 		}
 		done = append(done, ofState(state))
-		if !state.Selection.Equal(f.Selection) || state.Burst != f.Burst {
-			return nil, errors.Join(hint.Wrap(fmt.Errorf("%s: the lab's helper is from an older ddsctl, and cannot limit a fault to some packets", spec.Kind),
-				"`ddsctl lab up` replaces it"), i.takeBack(ctx, done))
-		}
 		if state.Expires != nil && i.options.KeepLinks && i.options.Keep != nil {
 			if err := i.options.Keep(ctx, *state.Expires); err != nil {
 				return nil, errors.Join(fmt.Errorf("start the process that heals the fault in time: %w", err), i.takeBack(ctx, done))

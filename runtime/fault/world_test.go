@@ -190,12 +190,6 @@ func (w *world) Exec(_ context.Context, id string, spec engine.ExecSpec) (int, e
 	if w.noPrograms {
 		return 126, nil
 	}
-	if spec.Command[0] == "/ddsctl" && id == "w1" {
-		if w.oldHelper {
-			return 2, nil
-		}
-		return 0, nil
-	}
 	if spec.Command[0] == "/ddsctl" {
 		_, err := spec.Stdout.Write([]byte("OCI runtime exec failed: no such file or directory\n"))
 		return 127, err // no node here runs ddsctl's own image

@@ -20,7 +20,7 @@ const (
 )
 
 // drain takes the wire out of the connections of an attached project, which outlives it. It returns a warning for each
-// connection that was reset. A wire that is not running has no connections, and an older one cannot be asked.
+// connection that was reset. A wire that is not running has no connections, and one that fails is removed anyway.
 func (l *Launcher) drain(ctx context.Context, project string, show Show) (warnings []string) {
 	ctx, cancel := context.WithTimeout(ctx, drainLimit+drainMargin)
 	defer cancel()

@@ -66,7 +66,7 @@ func TestDetachingNamesTheConnectionsThatItAwaitsOrResets(t *testing.T) {
 	}, warnings)
 }
 
-func TestAWireOfAReleasedVersionIsRemovedWithoutDraining(t *testing.T) {
+func TestAWireThatCannotDrainIsRemovedAnyway(t *testing.T) {
 	waits, warnings := detach(t, control.Handlers{})
 	require.Empty(t, waits)
 	require.Empty(t, warnings)

@@ -149,8 +149,7 @@ func Open(ctx context.Context, e Engine, project string, options Options) (*Lab,
 
 // usesWire reports whether a lab in a cluster has a wire that was started. Faults from before that time must be healed first.
 func usesWire(ctx context.Context, links fault.Links, state engine.State) bool {
-	const usageError = 2 // the cluster has the image of an older ddsctl
-	if wire, _ := helper.Find(state, engine.HelperWire); wire.ID == "" || wire.Phase == engine.PhaseCreated || wire.ExitCode == usageError {
+	if wire, _ := helper.Find(state, engine.HelperWire); wire.ID == "" || wire.Phase == engine.PhaseCreated {
 		return false
 	}
 	earlier, _ := links.Records(ctx)

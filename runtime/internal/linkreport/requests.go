@@ -51,7 +51,7 @@ type Link struct {
 	Topics      map[string]Topic     `json:"topics,omitempty"`
 	// Uncounted is true if the link has carried data that could be neither read nor counted as requests.
 	Uncounted bool `json:"uncounted,omitempty"`
-	// Ended, Timed and Open are those of a due.Report, with times in Unix milliseconds. An older wire sends none.
+	// Ended, Timed and Open are those of a due.Report, with times in Unix milliseconds.
 	Ended []due.Group `json:"ended,omitempty"`
 	Timed []due.Group `json:"timed,omitempty"`
 	Open  []due.Group `json:"open,omitempty"`

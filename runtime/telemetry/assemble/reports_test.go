@@ -79,8 +79,6 @@ func TestTheTimesOfRequestsContinueFromOneSnapshotToTheNext(t *testing.T) {
 
 	assert.NotNil(t, reported(a, 3, linkreport.Link{}).Due, "an idle link")
 	assert.NotNil(t, reported(a, 4, linkreport.Link{Counts: two, Sampled: 0.5}).Due, "they were not in the sample")
-	assert.Nil(t, reported(a, 5, linkreport.Link{Counts: two}).Due, "an older wire reports no times")
-	assert.Nil(t, reported(a, 6, linkreport.Link{}).Due, "it is still the older wire")
 }
 
 func TestRequestsCountOnceAndOnlyWhileTheyAreRead(t *testing.T) {

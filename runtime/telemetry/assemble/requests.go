@@ -44,7 +44,6 @@ type readLink struct {
 	origin time.Time        // of its times, by the wire's clock
 	// uncounted is true while the link's data is not counted as requests, so that any figure would be wrong.
 	uncounted bool
-	older     bool // the wire does not report when requests were sent
 }
 
 // read adds the reports of all streams to the links, and their Exchanges to the Snapshot.
@@ -100,7 +99,6 @@ func (l *readLink) addDue(link linkreport.Link, r linkreport.Report) {
 		}
 		return all
 	}
-	l.older = l.older || link.Counts.Ended > 0 && len(link.Ended) == 0 && link.Sampled == 0
 	l.due = due.Report{Start: l.origin.Add(r.Ahead), From: l.due.From, To: r.Time.Sub(l.origin).Milliseconds(),
 		Ended: sinceOrigin(l.due.Ended, link.Ended), Timed: sinceOrigin(l.due.Timed, link.Timed),
 		Open: sinceOrigin(nil, link.Open)}
@@ -170,9 +168,7 @@ func (l *readLink) take(names topicNames) *telemetry.Requests {
 		Connections: l.now.Connections, Opened: rate(countOpened, ""), Resets: rate(countResets, ""), Sampled: l.now.Sampled,
 		Statuses: sum.Rates(countStatus), Total: l.total, Latest: l.latest}
 	l.latest = telemetry.Counts{}
-	if !l.older {
-		r.Due = new(l.due)
-	}
+	r.Due = new(l.due)
 	l.due = due.Report{Start: l.due.Start, From: l.due.To, To: l.due.To, Open: l.due.Open}
 	if l.uncounted && r.LongestWait < 1 {
 		return nil

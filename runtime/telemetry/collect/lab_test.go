@@ -36,7 +36,7 @@ type lab struct {
 	cgroups  bool
 	slowness time.Duration // of the engine's statistics
 	records  []wire.Record
-	requests *control.Handler // nil for an older wire
+	requests *control.Handler // nil for a wire without the method
 	reports  *control.Handler // nil for reports without jitter
 	sessions sync.WaitGroup
 }

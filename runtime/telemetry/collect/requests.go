@@ -3,11 +3,9 @@ package collect
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"time"
 
-	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/probe"
@@ -42,20 +40,9 @@ func (c *collector) keepRequests(ctx context.Context, node string, connection pr
 	for ctx.Err() == nil {
 		ask := linkreport.Ask{Interval: c.options.Interval, Tap: c.tap(node), Routes: c.routes(node)}
 		err := c.readRequests(ctx, s, connection, ask)
-		if isTooNew(err) {
-			c.latest.set(func() { s.lost = "an older ddsctl started this lab; run `ddsctl lab up` again" })
-			<-ctx.Done()
-			return
-		}
 		c.latest.set(func() { s.lost = wordsOf(err) })
 		pause(ctx, requestsAgainAfter, nil)
 	}
-}
-
-// isTooNew reports whether a helper does not know a method, or one of its arguments.
-func isTooNew(err error) bool {
-	refused, ok := errors.AsType[*control.Error](err)
-	return ok && (refused.Code == control.CodeMethod || refused.Code == control.CodeArguments)
 }
 
 // routes returns the routes for the helper that reads a node's namespace, or for the wire if node is "". Within a

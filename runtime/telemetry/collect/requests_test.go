@@ -77,7 +77,7 @@ func TestASourceSaysWhyRequestsAreMissingOrEstimated(t *testing.T) {
 		handler     *control.Handler
 		state, text string
 	}{
-		{nil, "absent", "older ddsctl"},
+		{nil, "absent", "another version of ddsctl started this lab: run `ddsctl lab up` again"},
 		{&failing, "absent", "no packet sockets"},
 		{reporting(100, 0.25), "degraded", "25% of the connections"},
 	} {

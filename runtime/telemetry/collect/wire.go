@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
@@ -40,8 +41,11 @@ func (c *collector) followWire(ctx context.Context) {
 }
 
 func wordsOf(err error) string {
-	if err == nil {
+	switch {
+	case err == nil:
 		return "the connection ended"
+	case errors.Is(err, control.ErrOtherVersion):
+		return control.ErrOtherVersion.Error() + ": " + hint.Of(control.ErrOtherVersion)
 	}
 	return err.Error()
 }
@@ -181,11 +185,8 @@ func (c *collector) keepSamples(ctx context.Context, connection probe.Streamer) 
 		replaced := watching.Err() != nil
 		stop()
 		<-done
-		var refused *control.Error
 		switch {
 		case replaced:
-		case errors.As(lost, &refused) && refused.Code == control.CodeMethod:
-			<-ctx.Done() // an older helper that does not support it
 		case lost != nil:
 			return lost
 		default:

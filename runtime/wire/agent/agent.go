@@ -155,13 +155,13 @@ func (a *Agent) remembered() (wire.Topology, bool) {
 		return wire.Topology{}, false
 	}
 
-	return was.Topology, slices.Equal(was.Ports, bridgePorts(was.Topology)) && was.Ports != nil
+	return was.Topology, slices.Equal(was.Ports, bridgePorts(was.Topology))
 }
 
 type memory struct {
 	Boot     string        `json:"boot"`
 	Topology wire.Topology `json:"topology"`
-	Ports    []string      `json:"ports"` // of the bridges; nil in the file of an older version
+	Ports    []string      `json:"ports"` // of the bridges
 }
 
 // Configure sets the lab's nodes and networks.

@@ -105,7 +105,7 @@ func (a *Agent) Capabilities(context.Context, struct{}) (wire.Capabilities, erro
 
 // remnants lists what earlier wire helpers left in the kernel.
 func remnants(_ context.Context, projects []string) ([]wire.Remnant, error) {
-	tables, err := nft.Remnants(projects)
+	tables, err := nft.Remnants()
 	if err != nil {
 		return nil, err
 	}

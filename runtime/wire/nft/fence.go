@@ -25,7 +25,7 @@ import (
 // A fence closes a private copy (docs/adr/0016). Unlike a Table, it belongs to no process.
 
 const (
-	// fenceName precedes the project in the names of the tables. Older versions sweep tables that begin with TableName.
+	// fenceName precedes the project in the names of the tables. No name from TableName begins with it.
 	fenceName = "ddsctl.fence."
 	// fencePriority is before the engine's own filter, which drops packets for other networks without a reply.
 	fencePriority = -10

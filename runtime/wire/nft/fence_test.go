@@ -186,7 +186,7 @@ func TestAFenceIsOnlySweptIfItsCopyHasGone(t *testing.T) {
 		return errors.Join(err, conn.Flush())
 	})
 	lab.Host.Do(t, func() (err error) {
-		remnants, err = Remnants(nil)
+		remnants, err = Remnants()
 		return err
 	})
 	require.Equal(t, []wire.Remnant{{Kind: wire.RemnantTable, Name: fenceName + "gone", Family: unix.NFPROTO_IPV4}},

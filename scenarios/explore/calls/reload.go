@@ -3,7 +3,6 @@ package calls
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 
 	"github.com/ddsctl/ddsctl/lib/numfmt"
@@ -33,10 +32,6 @@ func (e evidence) needsReload() bool {
 // reloadPage repeats the user's request until the response changes, or the broken call is made again.
 func (s *sweeper) reloadPage(ctx context.Context, e *evidence, first plan) reload {
 	unusual := e.run.replies[0]
-	if unusual.User == 0 {
-		return reload{err: errors.New("an older version of ddsctl has started the traffic client")}
-	}
-
 	s.controls[e.try.Action].outdated = true // a counter in the page may move on
 	deadline := e.run.stepsEnd.Add(s.options.Recovery)
 	for latest := unusual; ; {

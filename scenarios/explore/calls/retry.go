@@ -35,9 +35,6 @@ func (e evidence) needsRetry() bool {
 // belongs to the try.
 func (s *sweeper) tryAgain(ctx context.Context, e *evidence, first plan) {
 	failed := e.run.replies[0]
-	if failed.User == 0 { // an older version has started the traffic client
-		return
-	}
 	r := s.play(ctx, e.planAgain(failed, first))
 	e.retry = &r
 	e.run.violations = r.violations

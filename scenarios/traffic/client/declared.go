@@ -2,7 +2,6 @@ package client
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"reflect"
 	"slices"
@@ -16,8 +15,7 @@ const methodStartDeclared = "traffic.start-declared"
 
 // StartDeclared is like StartOwn, but first makes declared the lab's own workloads: the named ones, or all of them
 // without names. Without names, it also restarts running workloads whose declaration has changed, and stops those that
-// are no longer declared. It returns the workloads that it has started or stopped. The client of an older ddsctl keeps
-// its workloads.
+// are no longer declared. It returns the workloads that it has started or stopped.
 func (c *Client) StartDeclared(ctx context.Context, declared []workload.Spec, names ...string) ([]Status, error) {
 	ask, err := c.pack(ctx, declared)
 	if err != nil {
@@ -26,9 +24,6 @@ func (c *Client) StartDeclared(ctx context.Context, declared []workload.Spec, na
 	ask.Names = names
 	var changed []Status
 	err = c.to.Call(ctx, methodStartDeclared, ask, &changed)
-	if refused, ok := errors.AsType[*control.Error](err); ok && refused.Code == control.CodeMethod {
-		return c.StartOwn(ctx, names...)
-	}
 	return changed, err
 }
 

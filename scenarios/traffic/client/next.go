@@ -1,7 +1,6 @@
 package client
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -37,22 +36,23 @@ type probeAsk struct {
 // there is only one. failure is why the user's request failed, or "" if it succeeded.
 func (c *Client) SendNext(ctx context.Context, name string, operation int) (failure string, err error) {
 	ask := nextAsk{Name: name, Operation: operation}
-	if probe := response.ProbeOf(ctx); probe != nil {
-		probing := probeAsk{ask, probe.Timeout, probe.User, probe.Prepare, probe.TextSize}
-		err = c.to.Call(ctx, methodProbeNext, probing, &probe.Reply)
-		var refusal *control.Error
-		switch {
-		case errors.As(err, &refusal) && refusal.Code == control.CodeMethod: // an older version has started the lab
-		case err != nil || probe.Reply == nil:
-			return "", cmp.Or(err, errors.New("the traffic client has not described the response"))
-		default:
-			got, hide := probe.Reply, c.secrets.Values
-			got.Failure, got.Location, got.Text = hide(got.Failure), hide(got.Location), hide(got.Text)
-			return got.Failure, nil
-		}
+	probe := response.ProbeOf(ctx)
+	if probe == nil {
+		err = c.to.Call(ctx, methodSendNext, ask, &failure)
+		return c.secrets.Values(failure), err
 	}
-	err = c.to.Call(ctx, methodSendNext, ask, &failure)
-	return c.secrets.Values(failure), err
+
+	probing := probeAsk{ask, probe.Timeout, probe.User, probe.Prepare, probe.TextSize}
+	if err := c.to.Call(ctx, methodProbeNext, probing, &probe.Reply); err != nil {
+		return "", err
+	}
+	if probe.Reply == nil {
+		return "", errors.New("the traffic client has not described the response")
+	}
+
+	got, hide := probe.Reply, c.secrets.Values
+	got.Failure, got.Location, got.Text = hide(got.Failure), hide(got.Location), hide(got.Text)
+	return got.Failure, nil
 }
 
 func (r *Role) probeNext(ctx context.Context, ask probeAsk) (*response.Reply, error) {
