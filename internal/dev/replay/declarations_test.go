@@ -21,6 +21,7 @@ func redeclared(t *testing.T, s Subject, r recording.Recording, change func(*for
 		declared.Experiment.Price = new(*price)
 	}
 	change(&declared.Experiment)
+	format.SupplyImplied(&declared.Experiment) // as when the file is read
 	tried := r.Tried(declared)
 	require.NotNil(t, tried)
 	return tried

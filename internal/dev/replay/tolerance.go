@@ -7,7 +7,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/ddsctl/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/labs/format"
 )
 
 // earlierFile has the released criteria of exercises. Its path is relative to the folder of a lab.
@@ -52,7 +52,7 @@ func (s Subject) earlierFingerprints(unplayedVariants []string) (fingerprints []
 	for _, step := range steps {
 		keys, _ := step.(map[string]any)
 		if title, shows := keys["show"].(string); shows {
-			keys["show"] = recording.FormerTitle(s.Lab, title)
+			keys["show"] = format.FormerTitle(s.Lab, title)
 		}
 	}
 	add()

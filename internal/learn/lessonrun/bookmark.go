@@ -3,13 +3,9 @@ package lessonrun
 import (
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
-
-// updated is stored among the finished steps as soon as the learner has finished one of today's lesson.
-const updated = "after " + recording.ReleasedCommit
 
 // bookmark keeps the learner's place in a lesson.
 type bookmark struct {
@@ -32,23 +28,17 @@ func (b bookmark) Finished(step lesson.Step) bool {
 
 // Finish implements lesson.Bookmark.
 func (b bookmark) Finish(step lesson.Step) error {
-	if err := b.store.FinishStep(b.slug, step.ID); err != nil {
-		return err
-	}
-	return b.store.FinishStep(b.slug, updated)
+	return b.store.FinishStep(b.slug, step.ID)
 }
 
 // StepsLeft returns the steps with which a lesson goes on. After an update, the first one is that at which the learner
 // has stopped. Exercises that the update has put before it are offered the next time.
 func StepsLeft(steps []lesson.Step, done progress.Lab) []lesson.Step {
 	left := unfinished(steps, done)
-	if len(done.Steps) == 0 || slices.Contains(done.Steps, updated) {
-		return left
-	}
 
-	var earlier []lesson.Step // the released lesson
-	for _, id := range recording.ReleasedSteps(done.Lab) {
-		if at := indexOfStep(steps, done.Lab, id); at >= 0 {
+	var earlier []lesson.Step // the lesson before the update
+	for _, id := range done.Begun {
+		if at := indexOfStep(steps, id); at >= 0 {
 			earlier = append(earlier, steps[at])
 		}
 	}
@@ -57,8 +47,8 @@ func StepsLeft(steps []lesson.Step, done progress.Lab) []lesson.Step {
 		return left
 	}
 
-	place := indexOfStep(steps, done.Lab, open[0].ID)
-	isPassedOver := func(s lesson.Step) bool { return indexOfStep(steps, done.Lab, s.ID) <= place }
+	place := indexOfStep(steps, open[0].ID)
+	isPassedOver := func(s lesson.Step) bool { return indexOfStep(steps, s.ID) <= place }
 	return slices.Concat(open[:1], slices.DeleteFunc(left, isPassedOver))
 }
 
@@ -68,21 +58,15 @@ func HasEnded(steps []lesson.Step, done progress.Lab) bool {
 	return !slices.ContainsFunc(StepsLeft(steps, done), isLast)
 }
 
-// indexOfStep returns the position of the step that has an ID, or has had it, or -1.
-func indexOfStep(steps []lesson.Step, lab, id string) int {
-	return slices.IndexFunc(steps, func(s lesson.Step) bool { return isSameStep(lab, s.ID, id) })
-}
-
-func isSameStep(lab, a, b string) bool {
-	return recording.CurrentID(lab, a) == recording.CurrentID(lab, b)
+// indexOfStep returns the position of the step that has an ID, or -1.
+func indexOfStep(steps []lesson.Step, id string) int {
+	return slices.IndexFunc(steps, func(s lesson.Step) bool { return s.ID == id })
 }
 
 // unfinished returns the steps that the learner has not finished. A lesson that was finished before its lab declared
 // the steps stays finished: it had the step "watch", and ended with its exercises.
 func unfinished(steps []lesson.Step, done progress.Lab) (left []lesson.Step) {
-	isFinished := func(s lesson.Step) bool {
-		return slices.ContainsFunc(done.Steps, func(id string) bool { return isSameStep(done.Lab, s.ID, id) })
-	}
+	isFinished := func(s lesson.Step) bool { return slices.Contains(done.Steps, s.ID) }
 	isWatch := func(s lesson.Step) bool { return s.ID == "watch" }
 	rearranged := slices.Contains(done.Steps, "watch") && !slices.ContainsFunc(steps, isWatch)
 

@@ -1,6 +1,9 @@
 package lessonrun
 
 import (
+	"encoding/json"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -8,7 +11,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/guidetext"
@@ -35,26 +37,37 @@ func TestALessonResumesAtItsStepAfterOthersWereInsertedBeforeIt(t *testing.T) {
 	require.Equal(t, steps[3:4], StepsLeft(steps, progress.Lab{Steps: []string{"situation", "show old", "why"}}))
 }
 
+// releasedStore returns a store with the finished steps of a lab, as the last release has written them.
+func releasedStore(t *testing.T, lab string, finished []string) progress.Store {
+	dir := t.TempDir()
+	text, err := json.Marshal(map[string]any{"version": 1, "lab": lab, "steps": finished})
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(filepath.Join(dir, lab+".json"), text, 0o600))
+	return progress.New(dir, nil)
+}
+
 func TestAReleasedLessonResumesAtEachOfItsSteps(t *testing.T) {
-	catalogue, err := labs.Catalogue()
+	released, err := os.ReadFile("../../../scenarios/exercise/progress/released.txt")
 	require.NoError(t, err)
 
 	lessons := 0
-	for _, entry := range catalogue {
-		ids := recording.ReleasedSteps(entry.Slug)
-		if ids == nil {
-			continue
-		}
-		lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
+	for line := range strings.Lines(string(released)) {
+		slug, joined, _ := strings.Cut(strings.TrimSpace(line), ": ")
+		lab, err := labs.Open(t.Context(), slug, labs.Options{})
 		require.NoError(t, err)
-		steps := StepsOf(lab)
+		steps, ids := StepsOf(lab), strings.Split(joined, " | ")
 		lessons++
 
 		for stopped, id := range ids {
-			left := StepsLeft(steps, progress.Lab{Lab: lab.Slug, Steps: ids[:stopped]})
-			require.NotEmpty(t, left, lab.Slug)
-			assert.Equal(t, recording.CurrentID(lab.Slug, id), left[0].ID,
-				"%s: if the step has a new title, list it in learn/released", lab.Slug)
+			if title, shows := strings.CutPrefix(id, "show "); shows {
+				id = "show " + format.CurrentTitle(slug, title)
+			}
+			done, err := releasedStore(t, slug, ids[:stopped]).Load(slug)
+			require.NoError(t, err)
+
+			left := StepsLeft(steps, done)
+			require.NotEmpty(t, left, slug)
+			assert.Equal(t, id, left[0].ID, "%s: if the step has a new title, list it in labs/format/retitled.go", slug)
 		}
 	}
 	require.Equal(t, 50, lessons)
@@ -68,12 +81,9 @@ func TestAnExerciseThatAnUpdateHasAddedWaitsUntilTheNextTime(t *testing.T) {
 
 	for _, at := range []int{1, len(finished)} {
 		steps := slices.Insert(StepsOf(lab), at, added)
-		mark := bookmark{progress.New(t.TempDir(), nil), lab.Slug, steps}
+		mark := bookmark{releasedStore(t, lab.Slug, finished), lab.Slug, steps}
 		resumesAt := func() lesson.Step {
 			return steps[slices.IndexFunc(steps, func(s lesson.Step) bool { return !mark.Finished(s) })]
-		}
-		for _, id := range finished { // as the release has stored them
-			require.NoError(t, mark.store.FinishStep(lab.Slug, id))
 		}
 
 		require.Equal(t, "One partition per consumer", resumesAt().Title)

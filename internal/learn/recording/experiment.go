@@ -73,7 +73,6 @@ func (r Recording) Tried(declared *experiment.Declared) *experiment.Recorded {
 	}
 
 	recorded := &experiment.Recorded{Declared: *declared}
-	format.SupplyImplied(&recorded.Experiment)
 	for i, d := range experiment.Designs(declared.Experiment) {
 		trials[i].Design, trials[i].Result = d.Label, trials[i].judged(recorded.Experiment)
 		if recorded.Experiment.Price == nil { // it may have been dropped since

@@ -168,6 +168,6 @@ func WithNotes(snapshots []telemetry.Snapshot, lines []byte) Recording {
 			r.Experiment = cmp.Or(r.Experiment, added.Experiment)
 		}
 	}
-	r.updateTitles()
+	r.migrate()
 	return r
 }

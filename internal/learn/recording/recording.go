@@ -186,27 +186,8 @@ func Read(from io.Reader) (Recording, error) {
 	if len(r.Snapshots) == 0 {
 		return r, errors.New("it is empty")
 	}
-	r.updateTitles()
+	r.migrate()
 	return r, nil
-}
-
-// updateTitles gives the steps of a released lesson the titles that they have today.
-func (r Recording) updateTitles() {
-	if len(r.Snapshots) == 0 {
-		return
-	}
-
-	update := func(title *string) { *title = CurrentTitle(r.Snapshots[0].Lab, *title) }
-	for i := range r.Notes {
-		update(&r.Notes[i].Step)
-	}
-	for i, step := range r.Steps {
-		update(&r.Steps[i].Name)
-		update(&r.Steps[i].Title)
-		if step.Moment != nil && step.Moment.Cure != nil {
-			update(&step.Moment.Cure.Of)
-		}
-	}
 }
 
 // Load reads a file, which may be compressed.

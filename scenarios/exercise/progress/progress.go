@@ -71,6 +71,9 @@ type Lab struct {
 	Exercises map[string]*Exercise `json:"exercises"`
 	// Steps are the IDs of the finished steps of the lab's lesson.
 	Steps []string `json:"steps,omitempty"`
+	// Begun are the IDs of all steps that the lesson had when the learner stopped, if it has been updated since. It is
+	// nil again when the learner has finished another step.
+	Begun []string `json:"-"`
 	// Rest contains the fields of newer versions that this one does not know.
 	Rest map[string]json.RawMessage `json:"-"`
 }
@@ -146,6 +149,8 @@ func (s Store) Load(lab string) (Lab, error) {
 	if loaded.Exercises == nil {
 		loaded.Exercises = map[string]*Exercise{}
 	}
+
+	loaded.migrate()
 	return loaded, nil
 }
 
@@ -293,8 +298,10 @@ func (s Store) Reveal(lab, id string) (Exercise, error) {
 // FinishStep records that the learner has finished a step of the lab's lesson.
 func (s Store) FinishStep(lab, step string) error {
 	_, err := s.update(lab, func(l *Lab) error {
-		if !slices.Contains(l.Steps, step) {
-			l.Steps = append(l.Steps, step)
+		for _, id := range []string{step, updated} {
+			if !slices.Contains(l.Steps, id) {
+				l.Steps = append(l.Steps, id)
+			}
 		}
 		return nil
 	})
