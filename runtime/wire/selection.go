@@ -34,11 +34,6 @@ func (s Selection) selective() bool {
 	return len(s.Ports) > 0 || s.Connections > 0 || s.First > 0 || s.After > 0
 }
 
-// Equal reports whether both select the same packets.
-func (s Selection) Equal(t Selection) bool {
-	return s.Network == t.Network && slices.Equal(s.Ports, t.Ports) && s.Connections == t.Connections && s.First == t.First && s.After == t.After
-}
-
 func (s Selection) validate(kind Kind) error {
 	switch {
 	case !(s.Connections >= 0 && s.Connections <= 1):
