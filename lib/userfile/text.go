@@ -51,8 +51,9 @@ func byItsMark() transform.Transformer { return unicode.BOMOverride(transform.No
 // errorAfter returns the error for the character that follows a readable text.
 func errorAfter(readable []byte, cause string) error {
 	text := WithLineFeeds(string(readable))
-	lastLine := text[strings.LastIndexByte(text, '\n')+1:]
-	return &EncodingError{Cause: cause, Line: strings.Count(text, "\n") + 1, Column: utf8.RuneCountInString(lastLine) + 1}
+	line := strings.Count(text, "\n") + 1
+	column := utf8.RuneCountInString(text[strings.LastIndexByte(text, '\n')+1:]) + 1
+	return &EncodingError{Cause: cause, Line: line, Column: column}
 }
 
 // WithLineFeeds replaces the line endings of Windows and of old Macs with line feeds.

@@ -148,8 +148,9 @@ func TestAListInAnotherEncodingIsRefusedAndReadAsUTF8(t *testing.T) {
 			})
 		}
 	}
-	require.Equal(t, "error: the file is not UTF-8 text: it has zero bytes, like UTF-16 without a byte order mark (line 1)\n"+
-		"save it as CSV UTF-8 or .xlsx", result([]byte("A\x00d\x00a\x00")))
+	require.Equal(t, "error: the file is not UTF-8 text: it has zero bytes, "+
+		"like UTF-16 without a byte order mark (line 1)\nsave it as CSV UTF-8 or .xlsx",
+		result([]byte("A\x00d\x00a\x00")))
 	for encoding, name := range map[string]string{
 		"GBK": "\xd5\xc5\xce\xb0\n\xc0\xee\xc3\xf7", "Shift JIS": "\x8eR\x93c\x91\xbe\x98Y", "Windows-1255": "\xe3\xe5\xe3 \xeb\xe4\xef",
 		"UTF-8 and Windows-1252": "J\xc3\xbcrgen Zo\xeb",
