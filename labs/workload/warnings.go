@@ -106,7 +106,7 @@ func (s Spec) totalRow() []string {
 	start := strings.LastIndexByte(text, '\n') + 1
 	cells := t.dialect.First(text[start:])
 	label := slices.IndexFunc(cells, userfile.FilledCells)
-	if label < 0 || !userfile.IsSummaryRow.MatchString(strings.TrimSpace(cells[label])) {
+	if label < 0 || !userfile.SummaryRow.MatchString(strings.TrimSpace(cells[label])) {
 		return nil
 	}
 	line := strings.Count(text[:start], "\n") + 1

@@ -1,4 +1,5 @@
-// Package ostest lets tests run on every operating system, and under Wine.
+// Package ostest lets tests run on every operating system, and under Wine. It also keeps tests apart from the user's
+// files, and decides whether those that need an engine run.
 package ostest
 
 import (

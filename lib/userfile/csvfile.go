@@ -93,8 +93,8 @@ type CSVRow struct {
 // FilledCells reports whether a cell contains more than spaces.
 func FilledCells(cell string) bool { return strings.TrimSpace(cell) != "" }
 
-// IsSummaryRow matches the label of a last row that sums up the others, such as "Total", in several languages.
-var IsSummaryRow = regexp.MustCompile(`(?i)^(?:(?:grand )?totale?|sum|summe|count|average|mean|anzahl|gesamt|insgesamt|` +
+// SummaryRow matches the label of a last row that sums up the others, such as "Total", in several languages.
+var SummaryRow = regexp.MustCompile(`(?i)^(?:(?:grand )?totale?|sum|summe|count|average|mean|anzahl|gesamt|insgesamt|` +
 	`totaal|razem|toplam)(?: students)?[ :=\d]*$`)
 
 // Rows yields the rows of a text from DecodeCSV, except for empty ones. It allows quotes inside a cell, as in

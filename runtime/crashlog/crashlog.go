@@ -1,4 +1,5 @@
-// Package crashlog chooses the part of a program's log that has the error.
+// Package crashlog chooses the part of a program's log that has the error. It also reads why a container has exited,
+// and prepares such lines for a report.
 //
 // The last lines are often the wrong part: Go, Java and Node.js print the error first and the stack after it, and a
 // server may log its shutdown after the reason for it.

@@ -1,5 +1,6 @@
 // Package diagnosis recognizes why a first start fails, and has the advice for each cause. `ddsctl doctor` and a failed
-// `ddsctl lab up` share it, and docs/troubleshooting.md quotes each cause.
+// `ddsctl lab up` share it, and docs/troubleshooting.md quotes each cause. It also explains the ways of installing an
+// engine that restrict labs, such as rootless mode.
 package diagnosis
 
 import (

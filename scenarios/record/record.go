@@ -1,5 +1,6 @@
 // Package record defines the record of a scenario's run: its steps, measurements and results in one value. It is stored
-// as JSON. Reports read it, and it can be compared or judged again without a lab.
+// as JSON. Reports read it, and it can be compared or judged again without a lab. A Store keeps each record in a folder
+// with its report.
 package record
 
 import (

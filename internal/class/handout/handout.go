@@ -1,5 +1,6 @@
 // Package handout packs a lecturer's labs in the form that students get. A class's host stores them, and the command
-// that writes a class file compares them with the stored ones.
+// that writes a class file compares them with the stored ones. On a student's machine, it keeps the labs that were
+// fetched from the class.
 package handout
 
 import (

@@ -138,7 +138,7 @@ func (l *layout) decoration(r row, one class.Listed) bool {
 }
 
 // summary matches what people write below a list, in the languages of the headings.
-var summary = regexp.MustCompile(userfile.IsSummaryRow.String() +
+var summary = regexp.MustCompile(userfile.SummaryRow.String() +
 	`|^\d+ (?:students?|participants?|rows|records|studierende|teilnehmer|étudiants|estudiantes|alumnos)$` +
 	`|^(?:page|seite) \d`)
 

@@ -1,4 +1,5 @@
-// Package secret creates the classroom's tokens, and verifies them without storing them.
+// Package secret creates the classroom's tokens, and verifies them without storing them. It also creates the server's
+// certificate, and lets students verify it.
 //
 // A token consists of 32 random bytes. Guessing 256 random bits is hopeless, however fast the hash is, so one round of
 // salted SHA-256 is enough. A slow password hash would only let strangers keep the server busy.

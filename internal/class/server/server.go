@@ -1,4 +1,5 @@
-// Package server is the class server: a web page for the instructor, and an API for students and the command line.
+// Package server is the class server: a web page for the instructor, and an API for students and the command line. It
+// also judges submitted evidence again, and serves the downloads and the first steps for new students.
 //
 // A student's secret gives access to that student's record only. The instructor's token gives access to everything. The
 // join token creates new students. Tokens are sent in headers and bodies, and never in a URL that reaches the server:

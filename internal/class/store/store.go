@@ -1,4 +1,5 @@
-// Package store stores a class in etcd, which is either embedded in the process or an external cluster.
+// Package store stores a class in etcd, which is either embedded in the process or an external cluster. It also keeps
+// the queue of evidence that still needs a judgement.
 //
 // A submission is one key that is written once, so sending it again finds the existing one. Only the instructor can
 // change it, by correcting the time of imported work. The progress of a class is computed from its submissions

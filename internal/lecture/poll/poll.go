@@ -1,4 +1,5 @@
-// Package poll turns a lesson's question into one that a room votes on, and judges the votes.
+// Package poll turns a lesson's question into one that a room votes on, and judges the votes. It also adapts the texts
+// of a lesson to a room, in which nobody has a terminal.
 package poll
 
 import (

@@ -1,4 +1,5 @@
-// Package explore runs `ddsctl explore` on a lab, and prints and saves its results.
+// Package explore runs `ddsctl explore` on a lab, and prints and saves its results. It also turns them into verdicts
+// for CI.
 package explore
 
 import (

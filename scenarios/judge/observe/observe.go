@@ -1,4 +1,4 @@
-// Package observe keeps the Snapshots of a lab, and waits for what they show.
+// Package observe keeps the Snapshots of a lab, and waits for what they show. It also decides when a lab is at rest.
 //
 //	seen := observe.Watch(ctx, lab, observe.Options{})
 //	defer seen.Close()

@@ -1,5 +1,5 @@
 // Package period finds the requests that were due in a period, whenever they ended. Verdicts and charts are based on
-// them.
+// them. It also summarizes a period for the dashboard and for result cards.
 package period
 
 import (

@@ -1,5 +1,6 @@
 // Package model describes a lab's services to a simulation: how many nodes they have, how long their work takes, and
-// which services they call. The model is a file that people can read and change:
+// which services they call. It also places keys on servers as twemproxy does. The model is a file that people can read
+// and change:
 //
 //	m, err := model.Of(lab)                                   // from the lab's files, with assumptions for the rest
 //	m, err := model.Decode("mine.model.yaml", text)

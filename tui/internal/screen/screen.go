@@ -1,5 +1,6 @@
 // Package screen is the terminal as pages and windows see it: its size and colours, the frame that is being drawn, the
-// areas that react to the mouse, the open window, and the note in the footer.
+// areas that react to the mouse, the open window, and the note in the footer. It also brings the results of background
+// work to the dashboard's goroutine, and saves pictures.
 package screen
 
 import (
