@@ -16,7 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/spelling"
 )
 
-// The labs of the book: folders chNN-PATTERN/SLUG, and briefs/NAME. Package book has their order. The folders
+// The labs of the book: folders chNN-PATTERN/SLUG, and briefs/NAME. BookOrder has their order. The folders
 // retired/SLUG have the files of variants that a lab no longer uses, but that earlier copies of it still borrow.
 //
 //go:embed ch*-* briefs retired

@@ -24,8 +24,8 @@ func TestEachFaultOfTheMenuIsDescribedInASmallTerminal(t *testing.T) {
 		spec, _ := fault.Parse(a.Args[2:])
 		label, _, _ := strings.Cut(a.Title, " --")
 		about := fault.DescribeKind(spec.Kind, a.Args[len(a.Args)-1], spec.Params)
-		require.NotEmpty(t, about, "add %s to the package faultword", a.Title)
-		require.NotEmpty(t, fault.Synonyms(spec.Kind), "add synonyms of %s to the package faultword", a.Title)
+		require.NotEmpty(t, about, "add %s to runtime/fault/faultword.go", a.Title)
+		require.NotEmpty(t, fault.Synonyms(spec.Kind), "add synonyms of %s to runtime/fault/faultword.go", a.Title)
 		if strings.Contains(m.plain(), "more of this kind") {
 			press(m, "right")
 		}

@@ -5,11 +5,10 @@
 //	class/store      stores a class in embedded or external etcd
 //	class/board      summarizes submissions: roster, progress, hardest exercises, export
 //	class/gradebook  writes the marks for spreadsheets, Moodle and Canvas
-//	class/judge      grades evidence again
 //	class/assign     reads and describes due times, extensions and rules for marks
-//	class/server     the web page and the API, with limits, audit log and certificates
+//	class/server     the web page and the API, with limits and the audit log; it grades evidence again
 //	class/client     the API client for students and instructors
-//	class/queue      keeps submissions on the student's disk until the server has them
+//	class/outbox     keeps submissions on the student's disk until the server has them
 package class
 
 import (

@@ -43,7 +43,7 @@ type Config struct {
 	FurtherIn func(lab string, files fs.FS) (further map[string][]format.Exercise, optional []string, err error)
 	// URL is the address that students use. Default: https:// and an address of this machine.
 	URL string
-	// CertFile and KeyFile are the host's own certificate. Without them, the server creates one (package certificate).
+	// CertFile and KeyFile are the host's own certificate. Without them, the server creates one (package secret).
 	CertFile, KeyFile string
 	// Plain serves HTTP without TLS, for use on loopback or behind a TLS proxy.
 	Plain bool

@@ -11,7 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/network"
 )
 
-// callReporter reports the SDK's requests to package remote. It is a provider of traces, because the SDK's hooks miss
+// callReporter reports the SDK's requests to package network. It is a provider of traces, because the SDK's hooks miss
 // the requests that get no response.
 type callReporter struct {
 	noop.TracerProvider

@@ -86,7 +86,7 @@ func (c *Client) open(ctx context.Context, path string, query url.Values) (io.Re
 	return body, nil
 }
 
-// begin reports a call to package remote. It leaves out the cluster's messages, because they can quote an object.
+// begin reports a call to package network. It leaves out the cluster's messages, because they can quote an object.
 func (c *Client) begin(ctx context.Context, method, path string) (done func(error)) {
 	report := network.BeginCall(ctx, "the cluster at "+c.base.Host, method+" "+path)
 	return func(err error) {

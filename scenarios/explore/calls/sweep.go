@@ -20,7 +20,7 @@ import (
 //	result, err := calls.Run(ctx, lab, calls.Options{Actions: calls.ActionsOf(workloads), Invariants: invariants})
 //	for _, finding := range result.Findings { ... }
 //
-// The rules of that comparison are in the package reply, in verdict.go and in aftermath.go. Those for the writes of a
+// The rules of that comparison are in package response, in verdict.go and in aftermath.go. Those for the writes of a
 // try are in writes.go, harm.go and unusual.go. compare.go compares a whole sweep with an earlier one.
 //
 // Each try is a list of ordinary steps, so a scenario can repeat it.
