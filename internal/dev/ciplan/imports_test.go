@@ -35,10 +35,10 @@ func TestEveryPackageOfTheProgramChoosesSomething(t *testing.T) {
 }
 
 func TestANewImportNeedsNoLineInAList(t *testing.T) {
-	const file = "lib/ostest/any.go"
+	const file = "lib/property/any.go"
 	require.Empty(t, planFor(t, defaultLimit, file).chosen)
 
-	suites, err := loadEdited("tui/model.go", "package tui\nimport \""+module+"lib/ostest\"\n")
+	suites, err := loadEdited("tui/model.go", "package tui\nimport \""+module+"lib/property\"\n")
 	require.NoError(t, err)
 	p := newPlan(suites, changeSet{files: []string{file}}, minutes(defaultLimit))
 	require.NotEmpty(t, p.chosen)
