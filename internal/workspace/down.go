@@ -123,13 +123,13 @@ func (ws *Workspace) DownName(ctx context.Context, all []Lab, args []string) (st
 
 // HasNamed reports whether a command has named the lab that it has picked to remove. word is its argument, or "".
 //
-// The name of an original does not name its copy, except for the one that a test has kept in its place. A command
+// The name of an original does not name its copy, except for a listed one, which takes its place. A command
 // without an argument names the only lab, unless LabVariable names another one. If that lab is a user's own project, it
 // must also be the one in the working directory, or be running while the working directory has no project.
 func (ws *Workspace) HasNamed(ctx context.Context, lab Lab, word string) bool {
 	switch {
 	case word != "":
-		return word != lab.Slug || lab.isNamed(word) || lab.isKeptCopyOf(word)
+		return word != lab.Slug || lab.isNamed(word) || lab.isListedCopyOf(word)
 	case ws.DefaultLab != "":
 		return lab.Preferred
 	case lab.Disposable(), lab.Matches("."):

@@ -304,7 +304,7 @@ func (l Lab) AgainFrom(ref string) Request {
 	r := l.Again()
 	was := r.Source.Asked
 	r.Ref, r.Source.Asked = ref, origin.Asked{FreePorts: was.FreePorts, NoTraffic: was.NoTraffic}
-	r.Source.Sandbox, r.Source.Keep = was.Sandbox, was.Keep
+	r.Source.Sandbox, r.Source.Keep, r.Source.Listed = was.Sandbox, was.Keep, was.Listed
 	return r
 }
 

@@ -33,7 +33,7 @@ type Lab struct {
 	variables    *startVariables    // nil if it has none
 	sandbox      sandbox.Sandbox    // of the workspace that has found it
 	copyIn       sandbox.Sandbox    // the sandbox of another command, if the lab is a copy in one
-	kept         bool               // it is a copy that the user has asked to keep
+	listed       bool               // see origin.Asked.Listed
 	composeNodes []engine.Container // see TakenOver
 }
 
@@ -86,7 +86,7 @@ func (ws *Workspace) labFrom(name string, state engine.State) Lab {
 	from := origin.Of(state)
 	lab := Lab{Name: name, Slug: from.Slug, Source: from.Source, State: state, sandbox: ws.Sandbox}
 	if ws.Sandbox == "" {
-		lab.copyIn, lab.kept = sandbox.Sandbox(from.Asked.Sandbox), from.Asked.Keep
+		lab.copyIn, lab.listed = sandbox.Sandbox(from.Asked.Sandbox), from.Asked.Listed
 	}
 	lab.Condition = ws.conditionOf(lab)
 	lab.variables = ws.startVariablesOf(lab)
@@ -109,7 +109,7 @@ func (l Lab) Matches(word string) bool {
 	if l.isPrivate() {
 		return l.isNamed(word)
 	}
-	if l.isNamed(word) || word == l.Slug || l.isKeptCopyOf(word) {
+	if l.isNamed(word) || word == l.Slug || l.isListedCopyOf(word) {
 		return true
 	}
 	if !LooksLikePath(word) {

@@ -79,8 +79,8 @@ func withoutPrivate(labs []Lab) []Lab {
 	return slices.DeleteFunc(slices.Clone(labs), func(l Lab) bool { return l.isPrivate() })
 }
 
-// isPrivate reports whether the lab is a copy that another command uses, and that the user has not asked to keep.
-func (l Lab) isPrivate() bool { return l.copyIn != "" && !l.kept }
+// isPrivate reports whether the lab is a copy that only another command uses.
+func (l Lab) isPrivate() bool { return l.copyIn != "" && !l.listed }
 
-// isKeptCopyOf reports whether the lab is the copy that a test with --keep has left of the project with this name.
-func (l Lab) isKeptCopyOf(name string) bool { return l.kept && l.copyIn.Name(name) == l.Name }
+// isListedCopyOf reports whether the lab is a copy that takes the place of the project with this name.
+func (l Lab) isListedCopyOf(name string) bool { return l.listed && l.copyIn.Name(name) == l.Name }

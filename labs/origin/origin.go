@@ -35,6 +35,8 @@ type Asked struct {
 	Sandbox string `json:"sandbox,omitempty"`
 	// Keep means that the private copy stays after its command, until the user removes it.
 	Keep bool `json:"keep,omitempty"`
+	// Listed means that the user works with the private copy, so other commands find it by the name of its original.
+	Listed bool `json:"listed,omitempty"`
 }
 
 // Open opens a lab with these options. ref is a lab of the catalogue, a folder or a Compose file. name is the project's

@@ -99,7 +99,9 @@ func (m Mounts) Check(ctx context.Context, p Probe) (warnings []string, err erro
 	}
 
 	for i, mount := range m.all {
-		if findings[i] == Same {
+		// No other machine has files at a copy's random path, but the copy's nodes may be changing them.
+		isChanging := findings[i] == Other && m.isCopied(mount.source)
+		if findings[i] == Same || isChanging {
 			continue
 		}
 

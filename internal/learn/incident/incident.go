@@ -57,13 +57,23 @@ func Play(ctx context.Context, ws *workspace.Workspace, o Options) (outcome Outc
 	if ws.Page != nil {
 		ws.Page.OnCall()
 	}
+
+	err = ws.ForTest(ctx, p.request(), workspace.ListedCopy, func(ws *workspace.Workspace, r workspace.Request) error {
+		outcome, err = p.play(ctx, ws, r)
+		return err
+	})
+	return outcome, err
+}
+
+// play starts the lab, and poses one of the picker's cases in it.
+func (p *picker) play(ctx context.Context, ws *workspace.Workspace, r workspace.Request) (outcome Outcome, err error) {
 	lab := &runningLab{ws: ws}
 	defer func() { err = errors.Join(err, lab.close(ctx)) }()
 	var first cases.Case
 	if p.curated != nil {
 		first = p.curated[0]
 	}
-	m, err := lab.start(ctx, p.request(), first)
+	m, err := lab.start(ctx, r, first)
 	if errors.Is(err, errDeclined) {
 		return Outcome{Left: err.Error()}, nil
 	}
@@ -80,7 +90,7 @@ func Play(ctx context.Context, ws *workspace.Workspace, o Options) (outcome Outc
 	s := newSession(m, c, p.command(c))
 	s.environment = scenario.Environment(ctx, ws)
 	s.handOver(lab.copied)
-	sh, err := s.openShell(ws, o.Terminal)
+	sh, err := s.openShell(ws, p.Terminal)
 	if err != nil {
 		return outcome, err
 	}

@@ -107,7 +107,8 @@ func Run(ctx context.Context, ws *workspace.Workspace, o Options, ref string) (e
 		return exit.Usagef("--model is for a simulation: add --simulated")
 	}
 	request := workspace.Request{Ref: ref, Source: o.Source, IfRunning: workspace.Reuse, DryRun: o.DryRun}
-	return ws.ForTest(ctx, request, o.Keep, func(ws *workspace.Workspace, request workspace.Request) error {
+	kind := workspace.KeptIf(o.Keep)
+	return ws.ForTest(ctx, request, kind, func(ws *workspace.Workspace, request workspace.Request) error {
 		return exploreLab(ctx, ws, o, request, before)
 	})
 }

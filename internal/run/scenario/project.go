@@ -34,7 +34,8 @@ func (r *scenarioRuns) withLab(ctx context.Context, play func() error) error {
 		return err
 	}
 
-	return r.ws.ForTest(ctx, request, r.options.Keep, func(ws *workspace.Workspace, lab workspace.Request) error {
+	kind := workspace.KeptIf(r.options.Keep)
+	return r.ws.ForTest(ctx, request, kind, func(ws *workspace.Workspace, lab workspace.Request) error {
 		r.ws, r.lab = ws, lab
 		defer r.end(ctx)
 		return play()
