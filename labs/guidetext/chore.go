@@ -32,9 +32,9 @@ func ChangesLab(line string) bool { return IsAboutFaults(line) || changing.Match
 // OnlyConfirms reports whether a line prints nothing but a confirmation.
 func OnlyConfirms(line string) bool { return consistsOf(line, confirming) }
 
-// TrimChores returns the lines of a step without those at both ends that only set the lab up, or tidy it. A single such line
-// stays, because it may be what the step is about. So do all of them if there is nothing else. If the rest
-// begins by only looking at the lab, a silent line right before it stays, too: that is the cause of what it shows.
+// TrimChores returns the lines of a step without those at both ends that only set the lab up, or tidy it. A single such
+// line stays, because it may be what the step is about. So do all of them if there is nothing else. If the rest begins
+// by only looking at the lab, a silent line right before it stays, too: that is the cause of what it shows.
 func TrimChores(lines []string) []string {
 	matters := func(line string) bool { return !consistsOf(line, tidying) }
 	first, end := slices.IndexFunc(lines, matters), len(lines)

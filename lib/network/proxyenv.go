@@ -25,8 +25,8 @@ func ExemptFromProxy(list string, hosts ...string) string {
 	return strings.Join(all, ",")
 }
 
-// WithoutProxy returns the variables, as NAME=VALUE, with which programs reach this machine without a proxy. It returns none
-// if no proxy is set.
+// WithoutProxy returns the variables, as NAME=VALUE, with which programs reach this machine without a proxy. It returns
+// none if no proxy is set.
 func WithoutProxy(getenv func(string) string) []string {
 	if !isSet(getenv) {
 		return nil
@@ -47,8 +47,8 @@ func isSet(getenv func(string) string) bool {
 	})
 }
 
-// ProxyForBuilds returns the variables that the build of an image gets. It leaves out proxies on loopback addresses, which a
-// container cannot reach.
+// ProxyForBuilds returns the variables that the build of an image gets. It leaves out proxies on loopback addresses,
+// which a container cannot reach.
 func ProxyForBuilds(getenv func(string) string) map[string]string {
 	variables := map[string]string{}
 	for _, name := range append([]string{"no_proxy"}, proxies...) {

@@ -19,8 +19,8 @@ import (
 var setting = regexp.MustCompile(`^(DDSCTL_(LAB|HOST|RUNTIME|REGISTRY|SANDBOX|CLASS_LINK|ETCD_PASSWORD)|` +
 	`COMPOSE_\w+|EDITOR|VISUAL|PAGER|NO_COLOR|CLICOLOR\w*|COLORTERM|COLUMNS|LINES)$`)
 
-// RunIsolated runs a package's tests as a user who has no settings, and has never run ddsctl. It returns their exit code.
-// Caches are shared with the real user.
+// RunIsolated runs a package's tests as a user who has no settings, and has never run ddsctl. It returns their exit
+// code. Caches are shared with the real user.
 func RunIsolated(m interface{ Run() int }) int {
 	home, err := os.MkdirTemp("", "ddsctl-user-")
 	if err == nil {

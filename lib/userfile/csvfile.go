@@ -165,8 +165,8 @@ func unquoted(cell, raw string) string {
 	return cell
 }
 
-// CSVStart returns the start of a text, which is enough to find its headings. A wrong separator can turn the whole rest of
-// a text into one cell.
+// CSVStart returns the start of a text, which is enough to find its headings. A wrong separator can turn the whole rest
+// of a text into one cell.
 func CSVStart(text string) string { return text[:min(len(text), 2<<20)] }
 
 // SniffCSV returns the dialect of a text whose first row has the headings. Its separator gives most of the next rows as

@@ -43,8 +43,8 @@ func WithStartVariables(original *types.Project, variables StartVariables) *type
 	return &project
 }
 
-// storeStartVariables gives a service of the project the files and the label, if the project carries variables. It changes the
-// project's map of services.
+// storeStartVariables gives a service of the project the files and the label, if the project carries variables. It
+// changes the project's map of services.
 func storeStartVariables(project *types.Project, name string) {
 	variables, _ := project.Extensions[extension].(StartVariables)
 	if len(variables.Values) == 0 {

@@ -16,9 +16,9 @@ var (
 	globWildcards = regexp.MustCompile(`\\\?|\\\[[^/]*?\\\]|` + placeholders.String())
 )
 
-// CompilePattern returns the pattern for a text. An operation as `ddsctl tap` prints it matches itself. In addition, * stands
-// for any characters, including slashes, {id} for one segment of a path, and /... at the end for the rest of a path.
-// A path without a method has any method. Only a path is case-sensitive.
+// CompilePattern returns the pattern for a text. An operation as `ddsctl tap` prints it matches itself. In addition, *
+// stands for any characters, including slashes, {id} for one segment of a path, and /... at the end for the rest of a
+// path. A path without a method has any method. Only a path is case-sensitive.
 func CompilePattern(pattern string) *Pattern { return compile(pattern, placeholders) }
 
 // CompileGlob is like Compile, for a text that may also be a pattern of node names. In it, ? matches one character,

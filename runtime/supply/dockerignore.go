@@ -14,8 +14,8 @@ import (
 
 // This file tells which files of a folder belong to a build context.
 
-// ReadDockerignore returns a filter that leaves out the files in the folder's .dockerignore, or nil if there is no such file. Like
-// Docker, the filter always keeps the Dockerfile and .dockerignore.
+// ReadDockerignore returns a filter that leaves out the files in the folder's .dockerignore, or nil if there is no such
+// file. Like Docker, the filter always keeps the Dockerfile and .dockerignore.
 func ReadDockerignore(folder fs.FS, dockerfile string) (keep func(name string, dir bool) bool, err error) {
 	text, err := userfile.ReadIn(folder, dockerfile+".dockerignore", userfile.Compose)
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrInvalid) { // ErrInvalid: it is in another folder

@@ -11,8 +11,8 @@ import (
 // reaction is how long a caller may take to cancel a call after the response that has made it unnecessary.
 const reaction = 10 * time.Millisecond
 
-// CancelledAmong returns a function that reports whether one of some exchanges was cancelled: it was given up just when another
-// node had answered the same operation of the same trace. After a timeout, that other call would only begin.
+// CancelledAmong returns a function that reports whether one of some exchanges was cancelled: it was given up just when
+// another node had answered the same operation of the same trace. After a timeout, that other call would only begin.
 func CancelledAmong(all []Exchange) func(Exchange) bool {
 	var answered map[string][]Exchange // by trace; most Snapshots never need it
 	return func(e Exchange) bool {

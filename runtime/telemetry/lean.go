@@ -6,7 +6,8 @@ import (
 
 // This file reduces a Snapshot that is kept only to be drawn again.
 
-// ForDrawing returns a copy without the counts of requests by their due time. They are large, and only checks read them.
+// ForDrawing returns a copy without the counts of requests by their due time. They are large, and only checks read
+// them.
 func ForDrawing(s Snapshot) Snapshot {
 	s.Traffic, s.Links = slices.Clone(s.Traffic), slices.Clone(s.Links)
 	for i := range s.Traffic {

@@ -22,8 +22,8 @@ func ForGrading(s Snapshot) Snapshot {
 	return s
 }
 
-// ForEvidence reduces the Snapshots of a sample in place, to what reduce keeps. The first and the last one keep all nodes,
-// by whose figures a class recognizes copied evidence.
+// ForEvidence reduces the Snapshots of a sample in place, to what reduce keeps. The first and the last one keep all
+// nodes, by whose figures a class recognizes copied evidence.
 func ForEvidence(snapshots []Snapshot, reduce func(Snapshot) Snapshot) {
 	for i, s := range snapshots {
 		snapshots[i] = reduce(ForGrading(s))

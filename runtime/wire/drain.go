@@ -7,8 +7,8 @@ import (
 
 // This file defines how a wire takes its proxy out of a project's connections before it is removed.
 
-// MethodDrain heals the faults on links, and streams an Event for each connection that cannot be handed back at once. It
-// ends when no connection passes through the wire any more. Its argument is an Ask.
+// MethodDrain heals the faults on links, and streams an Event for each connection that cannot be handed back at once.
+// It ends when no connection passes through the wire any more. Its argument is an Ask.
 const MethodDrain = "wire.drain"
 
 // DrainAsk is the argument of Method.

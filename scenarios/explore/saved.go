@@ -25,8 +25,8 @@ func ScenarioName(words string) string {
 	return strings.Trim(separators.ReplaceAllString(strings.ToLower(words), "-"), "-")
 }
 
-// ScenarioHead returns the keys before the phases. Secrets in the workloads become environment variables. Without workloads,
-// the scenario uses those of the lab.
+// ScenarioHead returns the keys before the phases. Secrets in the workloads become environment variables. Without
+// workloads, the scenario uses those of the lab.
 func ScenarioHead(title, lab, variant string, workloads []workload.Spec) string {
 	text := fmt.Sprintf("version: 1\ntitle: %q\nlab: %q\n", title, lab)
 	if variant != "" {

@@ -49,8 +49,8 @@ const (
 	name         = "measure"
 )
 
-// MeasureServices measures the services that the workloads reach, and writes the results into the model. The lab's own traffic
-// is stopped in the meantime. show is called with each service before it is measured.
+// MeasureServices measures the services that the workloads reach, and writes the results into the model. The lab's own
+// traffic is stopped in the meantime. show is called with each service before it is measured.
 func MeasureServices(ctx context.Context, c MeasuringClient, lab *labs.Lab, workloads []workload.Spec, m *model.Model, show func(service string)) (err error) {
 	if _, err := c.Stop(ctx); err != nil {
 		return fmt.Errorf("stop the lab's traffic: %w", err)

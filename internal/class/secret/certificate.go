@@ -35,8 +35,8 @@ const (
 	keyFile       = "ca-key.pem"
 )
 
-// OwnCertificate returns a certificate for the given hosts (names and addresses) and the pin of its authority. The authority is
-// stored in dir and created if it is missing. Only the authority's key is ever written to disk.
+// OwnCertificate returns a certificate for the given hosts (names and addresses) and the pin of its authority. The
+// authority is stored in dir and created if it is missing. Only the authority's key is ever written to disk.
 func OwnCertificate(dir string, hosts []string, now time.Time) (tls.Certificate, string, error) {
 	authority, key, err := load(dir)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -7,8 +7,8 @@ import (
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
 
-// StudentShell writes commands for PowerShell on Windows, and for bash and zsh elsewhere. They are pasted into an interactive
-// shell, so they have no comments, and must not end or reconfigure it.
+// StudentShell writes commands for PowerShell on Windows, and for bash and zsh elsewhere. They are pasted into an
+// interactive shell, so they have no comments, and must not end or reconfigure it.
 type StudentShell struct {
 	StudentSystem
 	// URL returns the address of a file.

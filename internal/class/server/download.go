@@ -59,8 +59,8 @@ func (all Downloads) Images(arch string) Downloads {
 
 const folderHint = "put the programs of `make cross` and the file of `ddsctl image export` into the folder"
 
-// ScanDownloads returns the downloads in a folder, without links, hidden files and subfolders. It uses say to tell the server's
-// operator what is offered, and what will not work for students.
+// ScanDownloads returns the downloads in a folder, without links, hidden files and subfolders. It uses say to tell the
+// server's operator what is offered, and what will not work for students.
 func ScanDownloads(ctx context.Context, folder string, say func(format string, args ...any)) (Downloads, error) {
 	entries, err := os.ReadDir(folder)
 	if err != nil {

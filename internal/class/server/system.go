@@ -28,8 +28,8 @@ func StudentSystems() []StudentSystem {
 	}
 }
 
-// ChooseSystem returns the system with an ID. Without one, it guesses from a browser's User-Agent. On macOS and Windows, that
-// does not reveal the processor, so it assumes the more common one.
+// ChooseSystem returns the system with an ID. Without one, it guesses from a browser's User-Agent. On macOS and
+// Windows, that does not reveal the processor, so it assumes the more common one.
 func ChooseSystem(id, userAgent string) StudentSystem {
 	switch {
 	case id != "":

@@ -9,8 +9,8 @@ import (
 
 // This file makes JSON show an empty list as [], where encoding/json would write null.
 
-// FillEmptyLists returns a copy of data in which each nil slice that JSON would show is an empty one. It leaves bytes alone, and
-// values that encode themselves.
+// FillEmptyLists returns a copy of data in which each nil slice that JSON would show is an empty one. It leaves bytes
+// alone, and values that encode themselves.
 func FillEmptyLists(data any) any {
 	fill(reflect.ValueOf(&data).Elem())
 	return data

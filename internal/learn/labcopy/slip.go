@@ -54,8 +54,9 @@ func Files(lab *labs.Lab, dir string, names []string) (files []File) {
 	return files
 }
 
-// ExplainMistake words the exit of a service as a mistake in the learner's file, if its log names that file. It returns other
-// errors as they are. Services may have different files at the same path. edited are the words in the changed lines.
+// ExplainMistake words the exit of a service as a mistake in the learner's file, if its log names that file. It returns
+// other errors as they are. Services may have different files at the same path. edited are the words in the changed
+// lines.
 func ExplainMistake(err error, files []File, edited ...string) error {
 	exited, ok := errors.AsType[*ready.ExitError](err)
 	if !ok {
@@ -167,8 +168,8 @@ func Programs(files []File) (programs []Program) {
 	return programs
 }
 
-// ParseProgram returns the first syntax error in some programs, or else those that no node could parse. A service that runs a
-// program once for each request stays up with such an error, and the checks would only report its consequences.
+// ParseProgram returns the first syntax error in some programs, or else those that no node could parse. A service that
+// runs a program once for each request stays up with such an error, and the checks would only report its consequences.
 // A node is given the text, so it need not run that version of the file.
 func ParseProgram(ctx context.Context, lab check.Nodes, programs []Program) (unparsed []Program, err error) {
 	parsed := map[string]bool{}

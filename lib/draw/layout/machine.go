@@ -14,8 +14,8 @@ type MachineMember struct {
 	NetworkOf string // the member whose network namespace it uses, or ""
 }
 
-// Machines returns a word for each member that shares its machine with another, by name. Members with the same word are one
-// group. Those that share a network namespace need no declaration.
+// Machines returns a word for each member that shares its machine with another, by name. Members with the same word are
+// one group. Those that share a network namespace need no declaration.
 func Machines(members []MachineMember) map[string]string {
 	words := map[string]string{}
 	for _, m := range members {

@@ -34,8 +34,8 @@ type CgroupReader struct {
 // whole tree.
 const tryAgain = 2 * time.Second
 
-// NewCgroupReader returns a Reader for the hierarchy at root, usually os.DirFS("/sys/fs/cgroup"). It returns an error if there is
-// no hierarchy.
+// NewCgroupReader returns a Reader for the hierarchy at root, usually os.DirFS("/sys/fs/cgroup"). It returns an error
+// if there is no hierarchy.
 func NewCgroupReader(root fs.FS, now func() time.Time) (*CgroupReader, error) {
 	r := &CgroupReader{root: root, now: now, known: map[string]string{}, tried: map[string]time.Time{}}
 	if _, err := fs.Stat(root, "cgroup.controllers"); err == nil {

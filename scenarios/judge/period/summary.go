@@ -10,8 +10,9 @@ import (
 // This file reduces the Snapshots of a period to the figures that the dashboard, views and result cards show. Verdicts
 // have their own computation in period, because stored grades depend on it.
 
-// SummaryValue returns the sum of a query over a period, as its kind requires: the mean of a rate, the last value of a gauge,
-// and a quantile of all requests together. Except for a quantile, there is none unless the last Snapshot has one.
+// SummaryValue returns the sum of a query over a period, as its kind requires: the mean of a rate, the last value of a
+// gauge, and a quantile of all requests together. Except for a quantile, there is none unless the last Snapshot has
+// one.
 func SummaryValue(sum func(telemetry.Snapshot) (float64, bool), kind series.Kind, seen []telemetry.Snapshot) (
 	value float64, measured bool,
 ) {
@@ -34,8 +35,8 @@ func SummaryValue(sum func(telemetry.Snapshot) (float64, bool), kind series.Kind
 	return total / max(count, 1), measured
 }
 
-// SummarySnapshot returns the last Snapshot of a period, in which the rates and the latencies of each workload cover the whole
-// period. The period must not be empty.
+// SummarySnapshot returns the last Snapshot of a period, in which the rates and the latencies of each workload cover
+// the whole period. The period must not be empty.
 func SummarySnapshot(seen []telemetry.Snapshot) telemetry.Snapshot {
 	last := seen[len(seen)-1]
 	last.Traffic = slices.Clone(last.Traffic)
@@ -52,8 +53,8 @@ func SummarySnapshot(seen []telemetry.Snapshot) telemetry.Snapshot {
 	return last
 }
 
-// SummaryTraffic returns the last of a workload's windows, with the mean of Asked, Achieved and Succeeded, and with the count,
-// P50 and P99 of all their latencies. There must be a window.
+// SummaryTraffic returns the last of a workload's windows, with the mean of Asked, Achieved and Succeeded, and with the
+// count, P50 and P99 of all their latencies. There must be a window.
 func SummaryTraffic(windows []telemetry.Traffic) telemetry.Traffic {
 	all := windows[len(windows)-1]
 	all.Asked, all.Achieved, all.Succeeded = 0, 0, 0

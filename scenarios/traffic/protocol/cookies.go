@@ -11,8 +11,8 @@ import (
 
 // This file keeps the cookies of one user on the way through the steps of a workload.
 
-// CookieJar holds cookies by the rules of a browser for paths and expiry. It ignores the attributes Domain and Secure: a
-// workload stays on one server, which it often reaches without the name and the TLS that the public sees. A nil Jar
+// CookieJar holds cookies by the rules of a browser for paths and expiry. It ignores the attributes Domain and Secure:
+// a workload stays on one server, which it often reaches without the name and the TLS that the public sees. A nil Jar
 // keeps nothing.
 type CookieJar struct{ kept *cookiejar.Jar }
 

@@ -26,8 +26,8 @@ const (
 	busyRequests = 15
 )
 
-// AlignSnapshot returns a copy of s in which all workloads and links have the same period, and that period. It is 0 if none
-// has one. seen are the Snapshots up to and including s, oldest first.
+// AlignSnapshot returns a copy of s in which all workloads and links have the same period, and that period. It is 0 if
+// none has one. seen are the Snapshots up to and including s, oldest first.
 func AlignSnapshot(s telemetry.Snapshot, seen []telemetry.Snapshot) (telemetry.Snapshot, time.Duration) {
 	seen = last(seen, maxPeriod)
 	length := sinceChange(s, seen)

@@ -59,8 +59,8 @@ const (
 	helperPids   = 64
 )
 
-// Helper returns the container that reads the namespace's loopback interface and serves linkreport.Method on its standard
-// streams. It has no labels of the project, so it is not a node, and neither plans nor Docker Compose see it.
+// Helper returns the container that reads the namespace's loopback interface and serves linkreport.Method on its
+// standard streams. It has no labels of the project, so it is not a node, and neither plans nor Docker Compose see it.
 func (n Namespace) Helper(image string) engine.ContainerSpec {
 	var s types.ServiceConfig
 	s.Image, s.Command, s.User = image, types.ShellCommand{"node", "loopback"}, "0:0" // only root can use a capability

@@ -80,8 +80,8 @@ func (r *Reader) UsualType(server netip.AddrPort, operation string) string {
 	return r.session.tracker.UsualType(server, operation)
 }
 
-// Stream implements linkreport.Method. The first stream opens the socket, in the network namespace of the calling thread.
-// While emit blocks, the next report covers a longer period.
+// Stream implements linkreport.Method. The first stream opens the socket, in the network namespace of the calling
+// thread. While emit blocks, the next report covers a longer period.
 func (r *Reader) Stream(ctx context.Context, ask linkreport.Ask, emit func(any) error) error {
 	if ask.Interval < 0 {
 		return errors.New("requests: a negative interval")
