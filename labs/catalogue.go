@@ -144,7 +144,9 @@ func similarLabs(ref string, slugs []string) (similar []string) {
 	const maxSuggestions = 4
 
 	entries, _ := embeddedEntries() // without them, only names are suggested
-	for _, e := range guidetext.Rank(entries, func(e Entry) guidetext.TermMatch { return guidetext.Named(ref, e.Names()) }) {
+	for _, e := range guidetext.Rank(entries, func(e Entry) guidetext.TermMatch {
+		return guidetext.Named(ref, e.Names())
+	}) {
 		similar = append(similar, e.Slug)
 	}
 	if len(similar) > 0 {

@@ -147,7 +147,8 @@ func TestTheCopyOfAKilledCommandStopsItsTrafficAndIsRemoved(t *testing.T) {
 		_, said := p.run("doctor", "--fix", "--dry-run", p.name)
 		require.Contains(t, said, "nothing to clean up")
 	})
-	require.Eventually(t, func() bool { return p.copysClient().Phase == engine.PhaseExited }, 3*time.Minute, time.Second)
+	hasExited := func() bool { return p.copysClient().Phase == engine.PhaseExited }
+	require.Eventually(t, hasExited, 3*time.Minute, time.Second)
 
 	out, _ := p.run("doctor", "--fix", "--yes", p.name)
 	require.Contains(t, out, "the command that started this private copy has ended")

@@ -99,7 +99,8 @@ func changedSteps(copied, original *labs.Lab) (names []string, _ error) {
 		name, isChanged := s.Title, actionsOf(s) != then[s.ID]
 		if ex := s.Exercise; ex != nil {
 			own := solutions[ex.ID]
-			isSolvedOtherwise := own.Acts() && format.OmitWording(own.Rounds()) != format.OmitWording(solved[ex.ID].Rounds())
+			isSolvedOtherwise := own.Acts() &&
+				format.OmitWording(own.Rounds()) != format.OmitWording(solved[ex.ID].Rounds())
 			hasOtherFiles = hasOtherFiles || (isSolvedOtherwise && ex.Edit != nil)
 			name, isChanged = ex.ID, isChanged || isSolvedOtherwise || hasOtherFiles
 		}

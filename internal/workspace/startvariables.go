@@ -44,7 +44,8 @@ func (ws *Workspace) startVariablesOf(l Lab) *startVariables {
 		return nil
 	}
 
-	return &startVariables{engine: reader, project: l.Name, names: strings.Split(holder.Labels[helper.StartVariablesLabel], ",")}
+	return &startVariables{engine: reader, project: l.Name,
+		names: strings.Split(holder.Labels[helper.StartVariablesLabel], ",")}
 }
 
 func variablesHolder(state engine.State) (engine.Container, bool) {

@@ -39,7 +39,8 @@ func TestWhatALineDoes(t *testing.T) {
 		"ddsctl traffic set --rate 9":          {changes: true},
 		"curl a > /dev/null; ddsctl lab list":  {},
 	} {
-		assert.Equal(t, want, effects{InjectsFault(line), IsAboutFaults(line), ChangesLab(line), DiscardsOutput(line)}, line)
+		assert.Equal(t, want, effects{InjectsFault(line), IsAboutFaults(line), ChangesLab(line), DiscardsOutput(line)},
+			line)
 	}
 }
 

@@ -118,7 +118,8 @@ func inlineTmpfs(project *types.Project) {
 		s.Volumes = slices.Clone(s.Volumes)
 		for i, v := range s.Volumes {
 			options := project.Volumes[v.Source].DriverOpts
-			if size := mountpath.SizeOption(options["o"]); size > 0 && options["type"] == "tmpfs" && users[v.Source] == 1 {
+			if size := mountpath.SizeOption(options["o"]); size > 0 && options["type"] == "tmpfs" &&
+				users[v.Source] == 1 {
 				s.Volumes[i] = types.ServiceVolumeConfig{Type: types.VolumeTypeTmpfs, Target: v.Target, ReadOnly: v.ReadOnly, Tmpfs: &types.ServiceVolumeTmpfs{Size: types.UnitBytes(size)}}
 			}
 		}

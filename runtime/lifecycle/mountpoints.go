@@ -105,7 +105,8 @@ func (p mountPoints) mountsOf(spec engine.ContainerSpec) []engine.Mount {
 func (p mountPoints) isWritable(over engine.Mount, within string) bool {
 	name := path.Join("/", filepath.ToSlash(over.Source), within)
 	writes := func(m engine.Mount) bool {
-		return m.Kind == over.Kind && !m.ReadOnly && mountpath.Contains(path.Join("/", filepath.ToSlash(m.Source)), name)
+		return m.Kind == over.Kind && !m.ReadOnly &&
+			mountpath.Contains(path.Join("/", filepath.ToSlash(m.Source)), name)
 	}
 
 	return slices.ContainsFunc(p.desired.Services, func(s plan.Service) bool {

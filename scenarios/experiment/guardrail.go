@@ -95,7 +95,8 @@ func harmsIn(e format.Experiment, control, s *Service) (harms []Harm) {
 		}
 
 		if grows(usual.missed(usual.served()), u.missed(u.Requests), impact.MinShare) {
-			harms = append(harms, s.harm(u, expect.AboutMisses, "%s of the reads find nothing", numfmt.Percent(u.Misses)))
+			harms = append(harms, s.harm(u, expect.AboutMisses, "%s of the reads find nothing",
+				numfmt.Percent(u.Misses)))
 		}
 		late := impact.Limits{Share: impact.MinShare, Delay: lateSlack + time.Duration(s.Delay*float64(time.Second))}
 		if usual.P99 > 0 && late.Slow(usual.yardstick(), u.latencies()) == impact.Clear {

@@ -13,7 +13,9 @@ import (
 
 // awaitSteady waits until two Snapshots in a row after from are undisturbed. It returns the time until the first of
 // them, or false if the time for a recovery is over.
-func (e *explorer) awaitSteady(ctx context.Context, from time.Time, d observe.Disturbance) (time.Duration, bool, error) {
+func (e *explorer) awaitSteady(
+	ctx context.Context, from time.Time, d observe.Disturbance,
+) (time.Duration, bool, error) {
 	calm := observe.Steady(observe.TwoSnapshots, d)
 	err := e.watcher.Await(ctx, from, from.Add(e.options.Recovery), calm.Reached)
 	switch {

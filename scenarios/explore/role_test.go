@@ -123,7 +123,8 @@ func TestTheLeaderIsTriedWhicheverMemberLeads(t *testing.T) {
 		require.Len(t, findings, 2)
 		require.Contains(t, findings[0].Text+findings[1].Text, fmt.Sprintf("Without member-%d (leader), ", leader%3+1))
 	}
-	require.Empty(t, results[2].Since(results[1]).Changes, "the leader was another one, but the weak points are the same")
+	require.Empty(t, results[2].Since(results[1]).Changes,
+		"the leader was another one, but the weak points are the same")
 	require.Empty(t, results[3].Since(results[1]).Changes)
 
 	worse := results[2]

@@ -122,7 +122,8 @@ func drawFrame(s *vector.Scene, f layout.Frame) {
 	style := vector.Style{Stroke: vector.Faint, Width: 1, Round: 8}
 	s.Box(p.X, p.Y, float64(f.W)*gridSize, float64(f.H)*gridSize, style, "")
 	s.Box(p.X+gridSize, p.Y-2, titleWidth, 4, vector.Style{Fill: vector.Paper}, "")
-	s.Text(vector.Point{X: p.X + gridSize + titleWidth/2, Y: p.Y + 3}, layout.MachineTitle, 10, vector.Faint, vector.Middle)
+	middle := vector.Point{X: p.X + gridSize + titleWidth/2, Y: p.Y + 3}
+	s.Text(middle, layout.MachineTitle, 10, vector.Faint, vector.Middle)
 }
 
 // drawHead draws an arrowhead at the end of a path. It is hollow if the work is pulled.

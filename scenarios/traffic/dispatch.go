@@ -24,7 +24,8 @@ type dispatcher struct {
 
 func newDispatcher(e *engine) *dispatcher {
 	spec := e.workload()
-	return &dispatcher{engine: e, schedule: generate.NewSchedule(spec.Arrival, spec.Seed), oversee: 50 * time.Microsecond}
+	return &dispatcher{engine: e, schedule: generate.NewSchedule(spec.Arrival, spec.Seed),
+		oversee: 50 * time.Microsecond}
 }
 
 // run dispatches requests as they become due, until the duration has passed, the schedule ends, or ctx ends.

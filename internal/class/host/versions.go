@@ -24,7 +24,9 @@ import (
 type versions map[string]server.FindExercise
 
 // of returns the function that finds the exercises of the version that a piece of evidence was collected in.
-func (v versions) of(course board.Course, lab string, packed []byte, digest string) (version string, find server.FindExercise) {
+func (v versions) of(
+	course board.Course, lab string, packed []byte, digest string,
+) (version string, find server.FindExercise) {
 	if len(v) > 1 {
 		text, _ := class.Unpack(packed, digest) // the judge reports the errors
 		var e struct {

@@ -37,7 +37,9 @@ func imagesFor(t *testing.T, arch string) string {
 
 func scan(t *testing.T, dir string) (Downloads, string) {
 	var said strings.Builder
-	all, err := ScanDownloads(t.Context(), dir, func(format string, args ...any) { fmt.Fprintf(&said, format+"\n", args...) })
+	all, err := ScanDownloads(t.Context(), dir, func(format string, args ...any) {
+		fmt.Fprintf(&said, format+"\n", args...)
+	})
 	require.NoError(t, err)
 	return all, said.String()
 }

@@ -12,7 +12,9 @@ import (
 
 // WithOwn adds the running program, unless there is one for its system already. On macOS and Windows, it also adds the
 // Linux program for containers if that lies beside it. After an error, the files are unchanged.
-func (all Downloads) WithOwn(ctx context.Context, program string, say func(format string, args ...any)) (Downloads, error) {
+func (all Downloads) WithOwn(
+	ctx context.Context, program string, say func(format string, args ...any),
+) (Downloads, error) {
 	linux := "ddsctl-linux-" + runtime.GOARCH
 	wanted := []Download{{Name: "ddsctl-" + runtime.GOOS + "-" + runtime.GOARCH, path: program}}
 	if runtime.GOOS == "windows" {

@@ -43,7 +43,8 @@ type JudgementQueue struct {
 
 // NewJudgementQueue returns an empty queue.
 func NewJudgementQueue() *JudgementQueue {
-	return &JudgementQueue{more: make(chan struct{}, 1), isStored: map[Piece]bool{}, found: map[Matter]class.Judgement{}}
+	return &JudgementQueue{more: make(chan struct{}, 1), isStored: map[Piece]bool{},
+		found: map[Matter]class.Judgement{}}
 }
 
 // Known returns the judgement on a piece of evidence, and false if there is none yet.

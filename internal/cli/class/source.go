@@ -83,7 +83,8 @@ func classSource(ctx context.Context, con *console.Console, o classSourceOptions
 		students, none = []board.Row{row}, row.Name+" has submitted no source"
 	}
 
-	found, without, err := source.Find(ctx, con, c, grades, source.Query{Students: students, What: o.what, Diff: o.diff})
+	found, without, err := source.Find(ctx, con, c, grades,
+		source.Query{Students: students, What: o.what, Diff: o.diff})
 	if err != nil {
 		return err
 	}

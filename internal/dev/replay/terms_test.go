@@ -31,7 +31,9 @@ func TestEveryTermOfALabFindsIt(t *testing.T) {
 func labsNamed(t *testing.T, query string) (slugs []string) {
 	catalogue, err := labs.Catalogue()
 	require.NoError(t, err)
-	for _, e := range guidetext.Rank(catalogue, func(e labs.Entry) guidetext.TermMatch { return guidetext.Named(query, e.Names()) }) {
+	for _, e := range guidetext.Rank(catalogue, func(e labs.Entry) guidetext.TermMatch {
+		return guidetext.Named(query, e.Names())
+	}) {
 		slugs = append(slugs, e.Slug)
 	}
 	return slugs

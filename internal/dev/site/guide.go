@@ -31,7 +31,8 @@ func withResultsFolded(sections []guidetext.Section) string {
 	var guide strings.Builder
 	for _, s := range sections {
 		text := fencedBlock.ReplaceAllStringFunc(s.Text, withOutputFolded)
-		if pictures := strings.Index(text, "!["); s.Kind == guidetext.Pattern && pictures >= 0 { // its links stay visible
+		// its links stay visible
+		if pictures := strings.Index(text, "!["); s.Kind == guidetext.Pattern && pictures >= 0 {
 			text = text[:pictures] + folded(afterPredicting, text[pictures:]) + "\n"
 		} else if s.Kind.Answers() {
 			text = "\n" + folded(afterPredicting, text) + "\n"

@@ -66,7 +66,8 @@ func run(ctx context.Context, args []string) error {
 	}
 	for name, content := range site {
 		name = filepath.Join(args[0], "pages", filepath.FromSlash(name))
-		if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o755), atomicfile.Put(name, 0o644, content)); err != nil {
+		if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o755),
+			atomicfile.Put(name, 0o644, content)); err != nil {
 			return err
 		}
 	}

@@ -60,7 +60,8 @@ func complaintsOf(node engine.Container, log string, files []labcopy.File) (all 
 
 	for _, found := range crashlog.Complaints(log) {
 		c := complaint{Complaint: found, service: node.Service}
-		if place, frame := labcopy.OwnFrame(found.Stack, node.Service, files); place != "" && !isExpected(found, frame) {
+		if place, frame := labcopy.OwnFrame(found.Stack, node.Service, files); place != "" &&
+			!isExpected(found, frame) {
 			c.place = place
 		}
 		all = append(all, c)
@@ -153,7 +154,9 @@ func (g *Grader) containers(ctx context.Context) []engine.Container {
 func (g *Grader) noteUsual(ctx context.Context, b *taskCopy, ex format.Exercise) {
 	files := b.editedFiles(ex)
 	isUnread := func(name string) bool {
-		return !slices.ContainsFunc(files, func(f labcopy.File) bool { return f.Own == filepath.Join(b.files.Dir, name) })
+		return !slices.ContainsFunc(files, func(f labcopy.File) bool {
+			return f.Own == filepath.Join(b.files.Dir, name)
+		})
 	}
 	if slices.ContainsFunc(ex.Edit.Files, isUnread) {
 		b.earlier = g.containers(ctx)

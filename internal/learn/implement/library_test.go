@@ -67,8 +67,10 @@ func TestTheRulesMarkOnlyLatenessAsLate(t *testing.T) {
 	}{
 		{locks, `grant("a", 10, 1.5)`, "a needed 1.5 s", hostload.Late},
 		{locks, `grant("a", 10); grant("b", 11)`, "b got the lock while a owned it", hostload.Wrong},
-		{locks, `grant("c", 5, 1.5); grant("a", 10); grant("b", 11)`, "b got the lock while a owned it", hostload.Wrong},
-		{locks, `grant("a", 10); grant("b", 13)`, "b got the lock while a owned it", hostload.Unclear}, // after the lease
+		{locks, `grant("c", 5, 1.5); grant("a", 10); grant("b", 11)`, "b got the lock while a owned it",
+			hostload.Wrong},
+		// after the lease
+		{locks, `grant("a", 10); grant("b", 13)`, "b got the lock while a owned it", hostload.Unclear},
 		{sidecar, `read(10, rules.NO_VALUE)`, "after the sidecar started", hostload.Late},
 		{sidecar, `read(10, "ne")`, `contains "ne"`, hostload.Wrong},
 		{queue, `add("queue", rules.ASK, 10, 1.5, 204)`, "queue needed 1.5 s", hostload.Late},

@@ -70,7 +70,8 @@ func (t *tester) note(o outcome) string {
 	}
 	note := fmt.Sprintf("To repeat these requests, use `--seed %d`.", cmp.Or(o.seed, t.Seed))
 	if o.verdict == expect.Unknown {
-		note = "The stage could not be measured, so your program has not failed it. " + hostload.Advice("run it again") +
+		note = "The stage could not be measured, so your program has not failed it. " +
+			hostload.Advice("run it again") +
 			" " + note
 		if warning := o.broken.sample.Disturbance.Warning(); warning != "" {
 			note += "\nNote that " + warning

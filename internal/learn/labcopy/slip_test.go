@@ -77,7 +77,8 @@ func TestACrashNamesTheLearnersFileOfTheServiceThatCrashed(t *testing.T) {
 	}
 	for _, service := range []string{"gateway", "orders"} {
 		own := filepath.Join("my-deadlines", service+".yaml")
-		slip := ExplainMistake(crash(service, "error: read the configuration /etc/tier.yaml:3: write true or false"), files)
+		slip := ExplainMistake(crash(service, "error: read the configuration /etc/tier.yaml:3: write true or false"),
+			files)
 		require.EqualError(t, slip, own+":3: write true or false")
 		require.Empty(t, hint.Of(slip), "the next step is a save")
 

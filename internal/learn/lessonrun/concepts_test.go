@@ -120,7 +120,8 @@ func whileMeasuring(e format.Experiment) string {
 
 func TestTheFirstLabNeedsTenConceptsAtMost(t *testing.T) {
 	lab, pages := firstLesson(t)
-	leadElsewhere := []guidetext.SectionKind{guidetext.Pattern, guidetext.Book} // to the patterns page, and to Kubernetes
+	// to the patterns page, and to Kubernetes
+	leadElsewhere := []guidetext.SectionKind{guidetext.Pattern, guidetext.Book}
 	for _, s := range guidetext.Sections(lab.Guide()) {
 		if !slices.Contains(leadElsewhere, s.Kind) {
 			pages = append(pages, s.Text)

@@ -79,7 +79,8 @@ func (h *Hall) Show(t Topic) {
 	}
 	if r := t.Result; r != nil {
 		explanation, _ := q.Explanation.Open(q.ID) // it was checked when the lab was read
-		v.Result = result{Source: r.Source, Answer: q.Spell(r.Answer), Explanation: markup(poll.SpokenText(explanation))}
+		v.Result = result{Source: r.Source, Answer: q.Spell(r.Answer),
+			Explanation: markup(poll.SpokenText(explanation))}
 	}
 }
 

@@ -182,7 +182,8 @@ func (o *Options) use(traffic []workload.Spec, err error) error {
 		return nil
 	}
 	if o.Calls && errors.Is(err, explore.ErrNoTraffic) {
-		return hint.Wrap(explore.ErrNoTraffic, "name the URL that its users request: --target %s", explore.Entrance(nil))
+		return hint.Wrap(explore.ErrNoTraffic, "name the URL that its users request: --target %s",
+			explore.Entrance(nil))
 	}
 	o.traffic = traffic
 	if o.DryRun && errors.Is(err, explore.ErrNoTraffic) {

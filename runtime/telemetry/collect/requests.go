@@ -61,7 +61,9 @@ func (c *collector) routes(node string) []telemetry.Route {
 	return within
 }
 
-func (c *collector) readRequests(ctx context.Context, s *requestStream, helper probe.Streamer, ask linkreport.Ask) error {
+func (c *collector) readRequests(
+	ctx context.Context, s *requestStream, helper probe.Streamer, ask linkreport.Ask,
+) error {
 	var clock remoteClock
 	for item, err := range helper.Stream(ctx, linkreport.Method, ask) {
 		if err != nil {

@@ -99,7 +99,8 @@ func TestASlowExportGoesOnAfterTheWireHasLeft(t *testing.T) {
 func TestAConnectionThatIsStillBusyAtTheLimitIsNamed(t *testing.T) {
 	c := newTown(t, "a", "b")
 	conn := c.beginExport(t)
-	require.Equal(t, map[string]wire.DrainFate{connectionName(conn): wire.ResetBusy}, c.detach(t, time.Second, func() {}))
+	require.Equal(t, map[string]wire.DrainFate{connectionName(conn): wire.ResetBusy},
+		c.detach(t, time.Second, func() {}))
 	_, err := io.Copy(io.Discard, conn)
 	require.ErrorContains(t, err, "reset")
 }

@@ -239,7 +239,9 @@ func TestASaturatedLinkIsSampledAndEstimated(t *testing.T) {
 		require.True(t, time.Now().Before(deadline), "not sampled after %d requests", sent)
 	}
 	end := time.Now()
-	l := w.until(t, "a", "b", 6379, func(linkreport.Link) bool { return w.report().Time.After(end.Add(time.Second / 2)) })
+	l := w.until(t, "a", "b", 6379, func(linkreport.Link) bool {
+		return w.report().Time.After(end.Add(time.Second / 2))
+	})
 	t.Logf("sent %d, estimated %d, sampled %.2f", sent, l.Counts.Sent, l.Sampled)
 	require.InEpsilon(t, sent, l.Counts.Sent, 0.15)
 	require.Zero(t, l.Counts.Failed)

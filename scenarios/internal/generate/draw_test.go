@@ -114,7 +114,8 @@ func TestKeysFollowFromTheSeedAndStayInRange(t *testing.T) {
 			Count: rapid.IntRange(1, 1000).Draw(t, "count"),
 		}
 		seed, part := rapid.Uint64().Draw(t, "seed"), rapid.IntRange(0, 20).Draw(t, "part")
-		a, b := generate.NewKeys(keys, seed, part, new(generate.Walk)), generate.NewKeys(keys, seed, part, new(generate.Walk))
+		a := generate.NewKeys(keys, seed, part, new(generate.Walk))
+		b := generate.NewKeys(keys, seed, part, new(generate.Walk))
 		for range 200 {
 			x, y := a.Next(), b.Next()
 			if x != y || x >= uint64(keys.Count) {

@@ -11,7 +11,8 @@ import (
 
 func TestTheRingGivesEachServerItsShare(t *testing.T) {
 	for _, hash := range model.RingHashes() {
-		r, err := model.NewRing(hash, []model.RingServer{{Name: "a", Weight: 1}, {Name: "b", Weight: 1}, {Name: "c", Weight: 2}})
+		r, err := model.NewRing(hash, []model.RingServer{{Name: "a", Weight: 1}, {Name: "b", Weight: 1},
+			{Name: "c", Weight: 2}})
 		require.NoError(t, err)
 		counts := [3]int{}
 		for i := range 10000 {

@@ -216,7 +216,8 @@ func (d *Design) Follow(s telemetry.Snapshot) tea.Cmd {
 		}
 		return d.home.Open(d.ctx, project)
 	}
-	return screen.RunAsync(reopen, func(s *port.Session, _ error) tea.Cmd { // after an error, the next event tries again
+	// after an error, the next event tries again
+	return screen.RunAsync(reopen, func(s *port.Session, _ error) tea.Cmd {
 		d.checking = false
 		return d.adopt(s)
 	})

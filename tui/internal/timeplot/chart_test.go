@@ -31,7 +31,8 @@ func TestASparklineScalesToItsHighestAndLeavesGaps(t *testing.T) {
 
 func TestALineHasNoGapsBetweenNeighbours(t *testing.T) {
 	got := draw(4, 2, func(r cell.Region) {
-		timeplot.Plot{Lines: []timeplot.Line{{Values: []float64{0, 0, 0, 0, 10, 10, 10, 10}}}, Max: 10, Braille: true}.Draw(r)
+		timeplot.Plot{Lines: []timeplot.Line{{Values: []float64{0, 0, 0, 0, 10, 10, 10, 10}}}, Max: 10,
+			Braille: true}.Draw(r)
 	})
 	require.Equal(t, "  ⡏⠉\n⣀⣀⠇", got)
 }
