@@ -146,7 +146,7 @@ fmt-check: ## fail if make fmt would change a file
 OTHER_SYSTEMS ?= darwin windows
 
 # Each line of Go that was added or changed since this commit has at most 120 columns.
-WIDTH_SINCE = bd52bdf2
+WIDTH_SINCE = edd93e67
 
 .PHONY: lint
 lint: lint-imports ## run golangci-lint, which also checks the import rules, actionlint, shellcheck, ruff, mypy, ESLint, javac and the spelling check

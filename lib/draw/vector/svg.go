@@ -11,8 +11,8 @@ import (
 	"github.com/ddsctl/ddsctl/lib/draw/svg"
 )
 
-// SVG writes the picture as an SVG element for a page. Its colours have classes, such as f-ink for a fill and s-grid for
-// a stroke, so that the page can replace them in a dark theme.
+// SVG writes the picture as an SVG element for a page. Its colours have classes, such as f-ink for a fill and s-grid
+// for a stroke, so that the page can replace them in a dark theme.
 func (s *Scene) SVG(w io.Writer) error { return s.document(None).Write(w) }
 
 // File writes the picture as an SVG 1.1 file of its own with a background, for documents and slides.
