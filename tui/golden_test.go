@@ -100,7 +100,8 @@ func goldenText(t *testing.T, name, got string) {
 
 func replayed(snapshots []telemetry.Snapshot, look theme.Options) Options {
 	return Options{Theme: look, Now: func() time.Time { return snapshots[len(snapshots)-1].Time }, Still: true,
-		Session: &Session{Project: snapshots[0].Project, Lab: snapshots[0].Lab, Source: Recording{Replay: record.Replay{Recorded: snapshots}}, Replay: true}}
+		Session: &Session{Project: snapshots[0].Project, Lab: snapshots[0].Lab,
+			Source: Recording{Replay: record.Replay{Recorded: snapshots}}, Replay: true}}
 }
 
 var looks = map[string]theme.Options{

@@ -63,7 +63,8 @@ func TestLook(t *testing.T) {
 					continue
 				}
 				o := Options{Theme: theme.Options{Light: light}, Now: func() time.Time { return snapshots[119].Time },
-					Session: &Session{Project: c.shape.Lab, Source: Recording{Replay: record.Replay{Recorded: snapshots}}, Replay: true}}
+					Session: &Session{Project: c.shape.Lab, Replay: true,
+						Source: Recording{Replay: record.Replay{Recorded: snapshots}}}}
 				canvas, look, err := Still(context.Background(), o, size[0], size[1], 200)
 				require.NoError(t, err)
 				f, err := os.Create(filepath.Join(dir, fmt.Sprintf("%s-%d-%s.png", c.shape.Lab, size[0], look.Name)))

@@ -201,7 +201,8 @@ func (t *screenBuffer) await(text string) {
 func TestTheTerminalIsRestoredAfterAPanic(t *testing.T) {
 	var out screenBuffer
 	in, _ := io.Pipe()
-	err := Run(context.Background(), Options{Session: &Session{Project: "x", Source: failing{lab: synth.New(synth.ShardedRedis(), 1, start), out: &out}}},
+	err := Run(context.Background(), Options{Session: &Session{Project: "x",
+		Source: failing{lab: synth.New(synth.ShardedRedis(), 1, start), out: &out}}},
 		Terminal{In: in, Out: &out, Width: 100, Height: 30, Environment: environment})
 	require.ErrorContains(t, err, "panic")
 	restored(t, out.String())

@@ -45,7 +45,8 @@ func (f *flaky) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, err
 }
 
 func TestALostEngineIsSaidAndReachedAgain(t *testing.T) {
-	o := Options{Now: time.Now, Still: true, Session: &Session{Project: "sharded-redis", Source: &flaky{lab: synth.New(synth.ShardedRedis(), 1, start), left: 1}}}
+	o := Options{Now: time.Now, Still: true, Session: &Session{Project: "sharded-redis",
+		Source: &flaky{lab: synth.New(synth.ShardedRedis(), 1, start), left: 1}}}
 	ctx, cancel := context.WithCancel(context.Background())
 	m := New(ctx, o)
 	defer m.Close()
@@ -284,7 +285,8 @@ func TestANewDashboardShowsWhatTheLastOneSaw(t *testing.T) {
 	}
 	past[10].Events = []telemetry.Event{{Time: past[10].Time, Severity: "warning", Kind: "container", Node: "redis-2", Text: "redis-2 exited with code 137"}}
 	now := past[19].Time.Add(time.Minute)
-	m := New(t.Context(), Options{Session: &Session{Project: "sharded-redis", Source: pastSource{}, Past: past}, Now: func() time.Time { return now }})
+	m := New(t.Context(), Options{Session: &Session{Project: "sharded-redis", Source: pastSource{}, Past: past},
+		Now: func() time.Time { return now }})
 	defer m.Close()
 	require.Empty(t, m.lab.Feed.Memory.Names(), "the present is not known yet")
 	current := past[19]

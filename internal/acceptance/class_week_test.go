@@ -58,7 +58,8 @@ func TestTheRosterOfALecturerBecomesAClass(t *testing.T) {
 	p := startClass(t, "--name", "Autumn")
 	teacher, ada, eve := t.TempDir(), t.TempDir(), t.TempDir()
 	file := filepath.Join(t.TempDir(), "students.csv")
-	require.NoError(t, os.WriteFile(file, []byte("Name;Vorname;Matrikelnummer\r\nLovelace;Ada;1815\r\nMüller;Hannah;7\r\nMüller;Hannah;8\r\n"), 0o600))
+	const students = "Name;Vorname;Matrikelnummer\r\nLovelace;Ada;1815\r\nMüller;Hannah;7\r\nMüller;Hannah;8\r\n"
+	require.NoError(t, os.WriteFile(file, []byte(students), 0o600))
 	require.Contains(t, p.ok(teacher, "class", "roster", "--data", p.data, "--import", file, "--dry-run"), "add 3, change 0")
 	require.Empty(t, p.marks(teacher).Students)
 	require.Contains(t, p.ok(teacher, "class", "roster", "--data", p.data, "--import", file), "added 3")

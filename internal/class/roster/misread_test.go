@@ -104,7 +104,8 @@ func TestOtherFormsOfTheSameMistakes(t *testing.T) {
 		"Ada\nPage 1 of 2\nAlan\n2 students\n":               "Ada/ + Alan/" + fmt.Sprintf(leftOut, 2, "Page 1 of 2") + fmt.Sprintf(leftOut, 4, "2 students"),
 		"Name,Number\nTest Student,\nSum,18150\n\nCount Ada": "Test Student/ + Sum/18150 + Count Ada/",
 		// Lost and stray characters.
-		"Name,Number\nAda Lovelace,1815\nAlan\x01 Turing,1912\nGrace Hopper,1906\n": oneBad + "line 3: name: the invisible character U+0001 is not allowed; type the name again",
+		"Name,Number\nAda Lovelace,1815\nAlan\x01 Turing,1912\nGrace Hopper,1906\n": oneBad +
+			"line 3: name: the invisible character U+0001 is not allowed; type the name again",
 		"Name\nM\ufffdller\n": "M\ufffdller/\nline 2: letters of M\ufffdller were lost when the file was saved in another encoding",
 	} {
 		t.Run(file, func(t *testing.T) { require.Equal(t, want, result([]byte(file))) })

@@ -53,7 +53,8 @@ func encoded(t testing.TB, order unicode.Endianness, bom unicode.BOMPolicy, text
 }
 
 func TestListsOfUniversitiesAreRead(t *testing.T) {
-	german := []byte("\ufeffName;Vorname;Matrikelnummer;Gruppe\r\nMüller;Jürgen;0123456;A\r\nLefèvre;Émile;0123457;B\r\n")
+	german := []byte("\ufeffName;Vorname;Matrikelnummer;Gruppe\r\n" +
+		"Müller;Jürgen;0123456;A\r\nLefèvre;Émile;0123457;B\r\n")
 	jurgen := []class.Listed{{Line: 2, Name: "Jürgen Müller", Number: "0123456", Group: "A"}, {Line: 3, Name: "Émile Lefèvre", Number: "0123457", Group: "B"}}
 	ada := []class.Listed{{Line: 2, Name: "Ada Lovelace", Number: "1815", Email: "ada@example.org", Group: "Group A, Group B"}}
 	for name, test := range map[string]struct {

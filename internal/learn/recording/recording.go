@@ -1,5 +1,5 @@
 // Package recording stores what was observed while a lab's lesson, incident or experiment was played, so that it can be
-// judged and drawn again without the lab. It also knows the steps that lessons had in the last release.
+// judged and drawn again without the lab.
 //
 // A recording has one Snapshot per line, like those of `ddsctl dash --record`. A line can have the additional key
 // notes, with the commands and verdicts up to its time. Readers of Snapshots ignore that key.

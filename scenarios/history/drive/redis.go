@@ -31,9 +31,9 @@ func openRedis(target workload.Target, client int, timeout time.Duration) *redis
 		redis.DialUsername(target.User), redis.DialPassword(target.Password), redis.DialUseTLS(target.TLS),
 		redis.DialTLSConfig(&tls.Config{ServerName: target.Host, MinVersion: tls.VersionTLS12})}
 	var only net.Conn
-	options = append(options, redis.DialContextFunc(func(ctx context.Context, protocol, address string) (net.Conn, error) {
+	options = append(options, redis.DialContextFunc(func(ctx context.Context, kind, address string) (net.Conn, error) {
 		var err error
-		only, err = (&net.Dialer{Timeout: timeout}).DialContext(ctx, protocol, address)
+		only, err = (&net.Dialer{Timeout: timeout}).DialContext(ctx, kind, address)
 		return only, err
 	}))
 	return &redisStore{holder: fmt.Sprintf("client-%d", client), pool: &redis.Pool{MaxIdle: 1, MaxActive: 1, Wait: true,
