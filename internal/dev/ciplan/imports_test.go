@@ -12,11 +12,11 @@ import (
 func TestCentralCodeIsPlayedByWhatImportsIt(t *testing.T) {
 	for file, want := range map[string]string{
 		"scenarios/explore/calls/judge.go": "sweep of AWorker",
-		"scenarios/step/step.go":                "sweep of AWorker",
-		"runtime/reqkind/any.go":    "slow tests wire",
-		"scenarios/exercise/collect.go":              "slow tests lessons",
-		"internal/workspace/ensure.go":    "lab sharded-redis",
-		"cmd/ddsctl/main.go":                         "slow tests scripts",
+		"scenarios/step/step.go":           "sweep of AWorker",
+		"runtime/reqkind/any.go":           "slow tests wire",
+		"scenarios/exercise/collect.go":    "slow tests lessons",
+		"internal/workspace/ensure.go":     "lab sharded-redis",
+		"cmd/ddsctl/main.go":               "slow tests scripts",
 	} {
 		p := planFor(t, defaultLimit, file)
 		assert.NotEmpty(t, p.chosen, file)
