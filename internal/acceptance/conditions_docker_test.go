@@ -211,6 +211,10 @@ func TestEveryCommandInEveryConditionOfItsLab(t *testing.T) {
 				u := keeper.on(t)
 				u.run("lab", "down", folder, down)
 				remembersFiles := line[1] == "apply" && !u.state().Empty()
+				if line[0] == "explore" {
+					u.bringsUpACopy(line)
+					return
+				}
 				if use == startsLab || remembersFiles {
 					u.bringsUp(line)
 					return
@@ -328,6 +332,15 @@ func (u *user) bringsUp(line []string) {
 	}
 
 	s.interrupt()
+}
+
+// bringsUpACopy runs a test in a terminal until its private copy is running, and then interrupts it.
+func (u *user) bringsUpACopy(line []string) {
+	s := u.screen(40, 200, noColor, line...)
+	s.pressEnterUntil(func() bool { return s.shows(u.name+`-tmp-\w+ is up`, 0) })
+	require.Empty(u.t, u.state().Containers)
+	s.interrupt()
+	u.requireNoCopy()
 }
 
 // interrupt ends a command with Ctrl-C. On its slides, a lecture asks first.
