@@ -200,3 +200,12 @@ func TestTheCheckOfSharedFoldersCanOnlyRead(t *testing.T) {
 	assert.Equal(t, "none", r.spec.NetworkMode)
 	assert.Equal(t, [][]string{{"ALL"}, {"DAC_OVERRIDE"}}, [][]string{r.spec.Service.CapDrop, r.spec.Service.CapAdd})
 }
+
+func TestACopyWhoseNodesAreWritingToItsMountIsStillSeen(t *testing.T) {
+	box := sandbox.Sandbox(folderWith(t, "mounts/data/orders"))
+	mounts := MountsOf(mounting(t.TempDir(), box.Path("mounts", "data")), box)
+	require.NoError(t, os.WriteFile(box.Path("mounts", "data", "orders"), []byte("one more order than before"), 0o600))
+
+	_, err := mounts.Check(t.Context(), machine{shared: box.Path()}.probe())
+	require.NoError(t, err)
+}
