@@ -143,7 +143,10 @@ func TestARunningProjectKeepsItsFilesProfilesAndVariables(t *testing.T) {
 	})
 	keepsNodes("scenario run after a reboot", func(u *user) {
 		u.stopContainers()
-		u.run("scenario", "run", slow)
+		_, words := u.run("scenario", "run", slow)
+		require.Contains(u.t, words, "runs on a private copy")
+		require.False(u.t, u.isWhole(), "the project itself stays stopped")
+		u.run("lab", "restart", "--lab", u.name)
 	})
 	keepsNodes("lab scale", func(u *user) {
 		u.run("lab", "scale", u.name, "db=2")
