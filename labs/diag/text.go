@@ -14,7 +14,7 @@ func Text(name string, data []byte) ([]byte, error) {
 	if bad, ok := errors.AsType[*userfile.EncodingError](err); ok {
 		shown := bytes.ToValidUTF8(data, []byte("?"))
 		advice := bad.Cause + ": save the file with the encoding UTF-8"
-		return nil, Problems{NewSource(name, shown).Problem(bad.Line, bad.Column, 1, advice)}
+		return nil, Problems{NewSource(name, shown).Problem(bad.Line, bad.Column, 1, "%s", advice)}
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s %w", name, err)

@@ -1,8 +1,11 @@
 package exercise
 
 import (
+	"bytes"
+	"compress/gzip"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"iter"
 	"math/rand/v2"
@@ -12,7 +15,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -59,8 +61,14 @@ func TestTheEvidenceOfALargeLabCanBeSubmitted(t *testing.T) {
 			encoded, err := json.Marshal(evidence)
 			require.NoError(t, err)
 			require.NotContains(t, string(encoded), `"steady"`)
-			_, err = class.Pack(encoded)
-			require.NoError(t, err, text)
+
+			const submissionLimit = 64 << 10 // of a class, for compressed evidence
+			var compressed bytes.Buffer
+			w, err := gzip.NewWriterLevel(&compressed, gzip.BestCompression)
+			require.NoError(t, err)
+			_, err = w.Write(encoded)
+			require.NoError(t, errors.Join(err, w.Close()))
+			require.LessOrEqual(t, compressed.Len(), submissionLimit, text)
 		})
 	}
 }

@@ -143,12 +143,12 @@ func (c *Client) get(ctx context.Context, method, path string, body, into any) e
 	if err != nil {
 		return err
 	}
+	defer func() { _ = answer.Body.Close() }()
 	return c.decode(answer, into)
 }
 
-// decode reads the JSON of a response, unless into is nil, and closes it.
+// decode reads the JSON of a response, unless into is nil.
 func (c *Client) decode(answer *http.Response, into any) error {
-	defer func() { _ = answer.Body.Close() }()
 	if into == nil {
 		return nil
 	}

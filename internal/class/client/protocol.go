@@ -15,6 +15,7 @@ func (c *Client) Info(ctx context.Context) (info class.Info, err error) {
 	if err != nil {
 		return info, err
 	}
+	defer func() { _ = answer.Body.Close() }()
 	if err := c.decode(answer, &info); err != nil {
 		return info, err
 	}
@@ -35,5 +36,5 @@ func mismatch(protocol int) error {
 
 	const text = "the class server runs %s ddsctl, which cannot work with this one (protocol %d, not %d)"
 	refusal := &Refusal{Status: http.StatusUpgradeRequired, Text: fmt.Sprintf(text, age, protocol, class.Protocol)}
-	return hint.Wrap(refusal, next)
+	return hint.Wrap(refusal, "%s", next)
 }

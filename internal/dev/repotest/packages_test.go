@@ -32,8 +32,7 @@ type source struct {
 	imports []string
 }
 
-func (s source) dir() string { return path.Dir(s.file) }
-func (s source) test() bool  { return strings.HasSuffix(s.file, "_test.go") }
+func (s source) test() bool { return strings.HasSuffix(s.file, "_test.go") }
 
 func read(t *testing.T, name string) string {
 	t.Helper()

@@ -1,3 +1,14 @@
+// Package calls breaks the calls of a lab one at a time. It runs one action of a user alone, notes the calls that it
+// causes, and repeats it with each kind of fault at each call. The healthy action is the control: verdictOf compares
+// each try with it, by what the user gets, by the nodes that exit, by the next action, and by the invariants.
+//
+//	result, err := calls.Run(ctx, lab, calls.Options{Actions: calls.ActionsOf(workloads), Invariants: invariants})
+//	for _, finding := range result.Findings { ... }
+//
+// The rules of that comparison are in package response, in verdict.go and in aftermath.go. Those for the writes of a
+// try are in writes.go, harm.go and unusual.go. compare.go compares a whole sweep with an earlier one.
+//
+// Each try is a list of ordinary steps, so a scenario can repeat it.
 package calls
 
 import (
@@ -12,18 +23,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/step"
 )
-
-// This file breaks the calls of a lab one at a time. It runs one action of a user alone, notes the calls that it
-// causes, and repeats it with each kind of fault at each call. The healthy action is the control: verdictOf compares
-// each try with it, by what the user gets, by the nodes that exit, by the next action, and by the invariants.
-//
-//	result, err := calls.Run(ctx, lab, calls.Options{Actions: calls.ActionsOf(workloads), Invariants: invariants})
-//	for _, finding := range result.Findings { ... }
-//
-// The rules of that comparison are in package response, in verdict.go and in aftermath.go. Those for the writes of a
-// try are in writes.go, harm.go and unusual.go. compare.go compares a whole sweep with an earlier one.
-//
-// Each try is a list of ordinary steps, so a scenario can repeat it.
 
 // Lab is the part of a running lab that a sweep uses. *live.Lab implements it.
 type Lab interface {
