@@ -3,6 +3,7 @@
 With "stored" in the path, it responds with 410 unless each mount has the owner's order.
 With "edited" in the path, it responds with 409 unless its image was built from the edited files.
 """
+
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 

@@ -1,4 +1,5 @@
 """Passes each request on to db. It logs its connection string, and sends a mail at its start and for each request."""
+
 import os
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
