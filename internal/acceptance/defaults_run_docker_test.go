@@ -56,8 +56,9 @@ func runWithDefaults(t *testing.T, cmd *exec.Cmd, mode outputMode, hasSeenEnough
 
 	answered, interrupted := 0, false
 	attend(t, cmd, func() {
+		isLectureWaiting := strings.Contains(s.all(), "The lab is ready") // it sends no request before its first step
 		switch {
-		case !interrupted && hasSeenEnough():
+		case !interrupted && (hasSeenEnough() || isLectureWaiting):
 			interrupted = true
 			s.press(ctrlC)
 			if strings.Contains(s.all(), "students vote at") { // a lecture asks first
