@@ -56,7 +56,7 @@ func runWithDefaults(t *testing.T, cmd *exec.Cmd, mode outputMode, hasSeenEnough
 
 	answered, interrupted := 0, false
 	attend(t, cmd, func() {
-		isLectureWaiting := strings.Contains(s.all(), "The lab is ready") // it sends no request before its first step
+		isLectureWaiting := strings.Contains(ansi.Strip(s.all()), "The lab is ready") // it sends no request yet
 		switch {
 		case !interrupted && (hasSeenEnough() || isLectureWaiting):
 			interrupted = true
