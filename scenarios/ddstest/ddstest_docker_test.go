@@ -213,5 +213,6 @@ func TestAnotherModuleChecksARecovery(t *testing.T) {
 	t.Setenv("RECONNECT", "no")
 	out, err = run("test", "-count=1", "-v")
 	require.Error(t, err, "a service that never reconnects fails the same test")
-	require.Regexp(t, `orders_test.go:\d+: ddstest: expect errors < 1% for 2s within 30s: measured 100`, out)
+	require.Regexp(t, `orders_test.go:\d+: ddstest: expect errors < 1% for 2s within 30s: `+
+		`the lab does not reach errors < 1% for 2s: measured 100`, out)
 }
