@@ -9,6 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
+	"github.com/ddsctl/ddsctl/scenarios/judge/invariant"
 )
 
 // Plan is what both sides go through.
@@ -19,6 +20,8 @@ type Plan struct {
 	// figure is the failed requests, and the slowest responses and the recovery count as well.
 	OwnFigure bool
 	Workloads []workload.Spec
+	// Invariants are those of the working tree. They apply to both sides.
+	Invariants []format.Invariant
 }
 
 // Side is what the control or the change has done. Both sides have the same number of rounds.
@@ -31,6 +34,10 @@ type Side struct {
 // Round is one trial, and the recovery from it.
 type Round struct {
 	Trial experiment.Trial
+	// Healthy is what the same start of the side has done before the fault. Such a round has no Healthy of its own.
+	Healthy *Round
+	// Invariants has the last reading of each of the Plan's invariants, in their order.
+	Invariants []invariant.Reading
 	// Slowest is the number of seconds within which nine in ten requests have got any response, or have timed out.
 	Slowest  float64
 	Recovery Recovery
