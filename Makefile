@@ -430,6 +430,10 @@ lecture-test: build ##[unknown] give a lecture on sharded-redis to a phone in Ch
 bench: build ## compare ddsctl with other tools, and update docs/benchmarks.md (about 27 minutes; BENCH_QUICK=1 for a quick run)
 	bench/all.sh
 
+.PHONY: bench-growth
+bench-growth: build ## run commands on a usual input and on one ten times larger, and print the ratios (GROWTH="-seed 7 -scale 2")
+	go run ./bench/growth $(GROWTH)
+
 .PHONY: bench-go
 bench-go: ## compare the Go benchmarks with those of an earlier commit (BASE=COMMIT; default: the last checkpoint)
 	.ci/tests/benchstat $(BASE)

@@ -6,21 +6,16 @@
 package main
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"log"
 	"os"
-	"time"
 
 	"github.com/klauspost/compress/gzip"
 	"golang.org/x/sync/errgroup"
 
-	"github.com/ddsctl/ddsctl/internal/class"
-	"github.com/ddsctl/ddsctl/internal/class/secret"
+	"github.com/ddsctl/ddsctl/bench/internal/answer"
 	"github.com/ddsctl/ddsctl/internal/class/store"
-	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
 const studentsAtOnce = 16
@@ -35,17 +30,7 @@ func main() {
 }
 
 func fill(ctx context.Context, data string) (err error) {
-	var e exercise.Evidence
-	if err := json.NewDecoder(os.Stdin).Decode(&e); err != nil {
-		return err
-	}
-	e.Lab, e.LabVersion = "LAB", "VERSION"
-	for _, s := range e.Measure.Snapshots {
-		if len(s.Nodes) > 0 {
-			s.Nodes[0].ID = "CONTAINER"
-		}
-	}
-	text, err := json.Marshal(e)
+	template, err := answer.Read(os.Stdin)
 	if err != nil {
 		return err
 	}
@@ -66,11 +51,11 @@ func fill(ctx context.Context, data string) (err error) {
 			return
 		}
 		count++
-		shift := time.Duration(count)
+		number := count
 		all.Go(func() (err error) {
 			packer := gzip.NewWriter(nil)
 			for _, o := range offers {
-				s := submission(packer, e, text, o, shift)
+				s := template.Submission(packer, o, number)
 				_, _, failure := kept.Submit(ctx, c.Joined.ID, s, s.Time)
 				err = errors.Join(err, failure)
 			}
@@ -78,28 +63,4 @@ func fill(ctx context.Context, data string) (err error) {
 		})
 	})
 	return errors.Join(err, all.Wait())
-}
-
-// submission returns a student's work in a lab. text is the JSON of e, and shift makes its measurement unique.
-func submission(packer *gzip.Writer, e exercise.Evidence, text []byte, o class.Offer, shift time.Duration,
-) class.Submission {
-	now, from := time.Now().UTC(), e.Measure.From
-	for old, own := range map[string]string{
-		"LAB": o.Lab, "VERSION": o.Version, "CONTAINER": secret.Key(),
-		e.Time.Format(time.RFC3339Nano): now.Format(time.RFC3339Nano),
-		from.Format(time.RFC3339Nano):   from.Add(-shift).Format(time.RFC3339Nano),
-	} {
-		text = bytes.ReplaceAll(text, []byte(old), []byte(own))
-	}
-	var packed bytes.Buffer
-	packer.Reset(&packed)
-	_, _ = packer.Write(text) // a buffer accepts everything
-	_ = packer.Close()
-	state := class.Exercise{Attempts: 1, Points: 3, Worth: 3, Passed: &now, Wrong: new(0)}
-	state.Evidence, state.LabVersion = class.Digest(text), o.Version
-	return class.Submission{
-		Version: class.Version, Key: secret.Key(), Lab: o.Lab, Time: now,
-		Exercises: map[string]class.Exercise{e.Exercise: state},
-		Evidence:  map[string]class.Evidence{e.Exercise: {Digest: state.Evidence, Gzip: packed.Bytes()}},
-	}
 }
