@@ -57,6 +57,10 @@ type Owner struct {
 
 // Own creates a sandbox in a folder that the engine sees. Call End afterwards.
 func Own(ctx context.Context, e Engine) (*Owner, error) {
+	if _, err := e.Projects(ctx); err != nil { // End could not remove the folder either
+		return nil, err
+	}
+
 	box, err := sandbox.New(sharing.TemporaryFolder(ctx, e))
 	if err != nil {
 		return nil, err
