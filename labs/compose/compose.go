@@ -199,7 +199,7 @@ func (l *loading) details() (types.ConfigDetails, error) {
 			return details, err
 		}
 	}
-	return details, l.walker.problems.Err()
+	return details, slices.Concat(l.walker.problems, l.walker.refusals.except(l.walker.hasProfiles)).Err()
 }
 
 func (l *loading) load(ctx context.Context, details types.ConfigDetails) (*types.Project, error) {
@@ -216,6 +216,10 @@ func (l *loading) load(ctx context.Context, details types.ConfigDetails) (*types
 	})
 	if err != nil {
 		return nil, l.placed(err)
+	}
+	isInactive := func(service string) bool { _, is := project.DisabledServices[service]; return is }
+	if err := l.walker.refusals.except(isInactive).Err(); err != nil {
+		return nil, err
 	}
 	if err := project.CheckContainerNameUnicity(); err != nil {
 		return nil, l.placed(err)

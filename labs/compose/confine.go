@@ -28,7 +28,7 @@ func (c *confining) beyond(places []string, format string, args ...any) {
 		return
 	}
 	c.trustful = true
-	c.problems = append(c.problems, c.walker.at(places...).problem(places[len(places)-1], "%s", fmt.Sprintf(format, args...)+"; refused unless the lab is trusted (--trust)"))
+	c.problems = append(c.problems, c.walker.at(places...).untrusted(places[len(places)-1], format, args...))
 }
 
 // refuse adds a problem, even if the lab is trusted.

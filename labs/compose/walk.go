@@ -32,6 +32,14 @@ func (p place) problem(field, format string, args ...any) diag.Problem {
 	return problem
 }
 
+// untrusted returns the problem that the project does something for which it needs trust.
+func (p place) untrusted(field, format string, args ...any) diag.Problem {
+	what := fmt.Sprintf(format, args...)
+	problem := p.problem(field, "%s; refused unless the lab is trusted (--trust)", what)
+	problem.Untrusted = what
+	return problem
+}
+
 // surface is the table, indexed for lookups.
 type surface struct {
 	keys   map[string]Key
@@ -67,6 +75,7 @@ type walker struct {
 	source   *diag.Source
 	fill     func(text string) string // with variables replaced
 	trust    bool                     // large ranges of ports are allowed
+	refusals refusals                 // of keys in services
 }
 
 // parse returns the documents of the current file, but no more than one past their limit.
@@ -163,6 +172,9 @@ func (w *walker) mapping(node *yaml.Node, pattern, path string) {
 		w.remember(inner, w.place(key))
 		known := w.surface.inside[pattern]
 		if slices.Contains(known, "*") {
+			if pattern == "services" {
+				w.refusals.current = key.Value
+			}
 			w.value(value, below(pattern, "*"), inner)
 			continue
 		}
@@ -171,7 +183,7 @@ func (w *walker) mapping(node *yaml.Node, pattern, path string) {
 		case !ok:
 			w.unknown(key, inner, known)
 		case entry.Support == Refused && value.Tag != "!reset" && !empty(value):
-			w.add(key, inner, "%s is not supported: %s", key.Value, entry.Note)
+			w.refuse(key, inner, entry)
 		case entry.Support == Ignored:
 			if value.Tag != "!reset" && !empty(value) {
 				words := strings.Split(entry.Path, ".")
@@ -211,6 +223,10 @@ func (w *walker) merge(value *yaml.Node, pattern, path string) {
 func (w *walker) value(node *yaml.Node, pattern, path string) {
 	node = alias(node)
 	switch node.Kind {
+	case yaml.ScalarNode:
+		if pattern == "services.*.extends" || pattern == "services.*.extends.service" {
+			w.refusals.bases = append(w.refusals.bases, w.fill(node.Value))
+		}
 	case yaml.MappingNode:
 		if len(w.surface.inside[pattern]) > 0 {
 			w.mapping(node, pattern, path)
@@ -253,7 +269,8 @@ func (w *walker) ports(node *yaml.Node, pattern, path string) {
 		low, _ := strconv.Atoi(found[1])
 		high, _ := strconv.Atoi(found[2])
 		if high-low >= maxRange {
-			w.add(node, path, "%s has more than %d ports in one line; refused unless the lab is trusted (--trust)", found[0], maxRange)
+			problem := w.place(node).untrusted(path, "%s has more than %d ports in one line", found[0], maxRange)
+			w.problems = append(w.problems, problem)
 			return
 		}
 		if err := w.meter.Add(int64(max(0, high-low)), 0); err != nil && len(w.problems) == 0 {

@@ -34,6 +34,8 @@ type Problem struct {
 	Text     string   `json:"text"`
 	// Excerpt returns the line with a mark under the position, as two lines of text.
 	Excerpt string `json:"excerpt,omitempty"`
+	// Untrusted describes what only a trusted lab may do, if that is the problem.
+	Untrusted string `json:"-"`
 }
 
 // Place returns FILE:LINE:COLUMN, or the parts of it that are known.

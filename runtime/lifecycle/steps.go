@@ -86,7 +86,7 @@ func (r *run) wait(ctx context.Context, step plan.Step) error {
 		return err
 	}
 	target := ready.Target{ID: id, Name: step.Object, Service: step.Service, Restarts: step.Restarts, Ends: step.Ends, Since: r.startedAt(id)}
-	target.Secrets = r.secrets
+	target.Secrets, target.Optional = r.secrets, step.Optional
 	if step.OneShot {
 		return r.l.waiter.WaitDone(ctx, target)
 	}

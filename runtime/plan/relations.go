@@ -57,21 +57,22 @@ func dependsOnLabel(dependencies []Dependency) string {
 	return strings.Join(words, ",")
 }
 
-// conditionsOf parses a container's label. It returns the conditions of its dependencies, by service.
-func conditionsOf(c engine.Container) map[string]string {
-	conditions := map[string]string{}
+// declaredBy parses a container's label. It returns its dependencies by service.
+func declaredBy(c engine.Container) map[string]Dependency {
+	declared := map[string]Dependency{}
 	for word := range strings.SplitSeq(c.Labels[engine.LabelDependsOn], ",") {
 		service, rest, _ := strings.Cut(word, ":")
-		condition, _, _ := strings.Cut(rest, ":")
+		condition, restart, _ := strings.Cut(rest, ":")
 		if service != "" {
-			conditions[service] = cmp.Or(condition, types.ServiceConditionStarted)
+			condition = cmp.Or(condition, types.ServiceConditionStarted)
+			declared[service] = Dependency{Service: service, Condition: condition, Restart: restart == "true"}
 		}
 	}
-	return conditions
+	return declared
 }
 
 // dependenciesOf returns the sorted services in a container's label.
-func dependenciesOf(c engine.Container) []string { return slices.Sorted(maps.Keys(conditionsOf(c))) }
+func dependenciesOf(c engine.Container) []string { return slices.Sorted(maps.Keys(declaredBy(c))) }
 
 // awaitsReadiness reports whether a service with this condition waits until its dependency is ready or finished.
 // Otherwise it only waits for the start: an application may be ready only through the sidecar that depends on it.

@@ -18,7 +18,8 @@ type RestartOptions struct {
 
 // Restart returns the steps that stop containers and start them again without changes. Each start waits for the
 // container's dependencies as it does in Make. Configuration changes are not applied. Containers that share the
-// namespace of a restarted one are restarted too, because that namespace is a new one.
+// namespace of a restarted one are restarted too, because that namespace is a new one. So are running containers that
+// depend on it with `restart: true`.
 func Restart(actual engine.State, options RestartOptions) Plan {
 	r := restart{options: options, chosen: map[string]bool{}, seen: map[string]bool{},
 		stops: map[string]int{}, starts: map[string]int{}, ready: map[string]int{}}
@@ -30,7 +31,7 @@ func Restart(actual engine.State, options RestartOptions) Plan {
 	for more := true; more; {
 		more = false
 		for _, c := range r.containers {
-			if !r.chosen[c.ID] && slices.ContainsFunc(providersOf(c), func(id string) bool { return r.chosen[id] }) {
+			if !r.chosen[c.ID] && r.follows(c) {
 				r.chosen[c.ID], more = true, true
 			}
 		}
@@ -56,6 +57,15 @@ type restart struct {
 	seen       map[string]bool
 	starts     map[string]int // by ID: the step that starts it
 	ready      map[string]int // by ID: the step after which it is ready
+}
+
+// follows reports whether a container must restart because of those that are chosen.
+func (r *restart) follows(c engine.Container) bool {
+	declared, providers := declaredBy(c), providersOf(c)
+	return slices.ContainsFunc(r.containers, func(other engine.Container) bool {
+		isLeader := declared[other.Service].Restart && runs(c) || slices.Contains(providers, other.ID)
+		return isLeader && r.chosen[other.ID]
+	})
 }
 
 // visit adds a container's steps after those of its dependencies. Labels from different versions of a project can form
@@ -97,16 +107,16 @@ func (r *restart) visit(c engine.Container) {
 
 // visitDependencies visits the dependencies of a container, and returns the steps that its start waits for.
 func (r *restart) visitDependencies(c engine.Container) (after []int) {
-	conditions := conditionsOf(c)
+	dependencies := declaredBy(c)
 	for _, other := range r.containers {
-		condition, declared := conditions[other.Service]
+		dependency, declared := dependencies[other.Service]
 		if other.ID == c.ID || (!declared && !slices.Contains(providersOf(c), other.ID)) {
 			continue
 		}
 
 		r.visit(other)
 		steps := r.starts
-		if declared && awaitsReadiness(condition) {
+		if declared && awaitsReadiness(dependency.Condition) {
 			steps = r.ready
 		}
 		if i, ok := steps[other.ID]; ok {

@@ -60,3 +60,24 @@ services:
 	require.Equal(t, []string{"lab-app-1", "lab-app-2", "lab-sidecar-1"}, chosen("app"), "and what is in its namespace")
 	require.Empty(t, chosen("nothing"))
 }
+
+func TestARestartIncludesTheServicesThatAskToFollow(t *testing.T) {
+	w := newWorld()
+	w.up(t, `
+services:
+  db: {image: db}
+  app: {image: app, depends_on: {db: {condition: service_started, restart: true}}}
+  front: {image: front, depends_on: {app: {condition: service_started, restart: true}}}
+  report: {image: report, depends_on: [db]}
+`)
+	restarted := func(service string) (services []string) {
+		only := func(c engine.Container) bool { return c.Service == service }
+		for _, o := range Restart(w.state(), RestartOptions{Only: only}).Outcomes {
+			services = append(services, o.Service)
+		}
+		return services
+	}
+
+	require.Equal(t, []string{"db", "app", "front"}, restarted("db"))
+	require.Equal(t, []string{"front"}, restarted("front"))
+}

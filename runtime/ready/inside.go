@@ -30,10 +30,20 @@ func (w *Waiter) command(ctx context.Context, target Target, probe Probe) error 
 	case code == 0:
 		return nil
 	}
+
+	failure := fmt.Sprintf("exit code %d", code)
 	if text := shorten(target.Secrets.Text(out.String()), 200); text != "" {
-		return fmt.Errorf("exit code %d: %s", code, text)
+		failure += ": " + text
 	}
-	return fmt.Errorf("exit code %d", code)
+	if target.Optional && w.isUnhealthy(ctx, target) {
+		return fmt.Errorf("its healthcheck failed several times (%s): %w", failure, errHopeless)
+	}
+	return errors.New(failure)
+}
+
+func (w *Waiter) isUnhealthy(ctx context.Context, target Target) bool {
+	c, err := w.engine.InspectContainer(ctx, target.ID)
+	return err == nil && c.Health == engine.HealthUnhealthy
 }
 
 // errHopeless means that further attempts cannot succeed.

@@ -120,6 +120,23 @@ func TestTheBoundNamesWhatWasWaitedForAndTheLastFailure(t *testing.T) {
 	require.GreaterOrEqual(t, b.execs, 5)
 }
 
+func TestOnlyAnOptionalContainerIsGivenUpOnceTheEngineFindsItUnhealthy(t *testing.T) {
+	wait := func(isOptional bool, health engine.Health) error {
+		b := newBox()
+		b.container.Health = health
+		b.exec = func(int, []string, io.Writer) (int, error) { return 1, nil }
+		clock := &bounded{skipping: skipping{limit: lastPause}, attempts: 5}
+		own := target
+		own.Optional = isOptional
+		probe := Probe{Kind: Command, Command: []string{"false"}, Bound: time.Hour}
+		return New(b, Options{Clock: clock}).Wait(t.Context(), own, []Probe{probe})
+	}
+
+	require.ErrorContains(t, wait(true, engine.HealthUnhealthy), "its healthcheck failed several times (exit code 1)")
+	require.ErrorContains(t, wait(true, engine.HealthStarting), "is not ready after")
+	require.ErrorContains(t, wait(false, engine.HealthUnhealthy), "is not ready after")
+}
+
 // bounded is a clock whose long wait ends after a few short ones.
 type bounded struct {
 	skipping

@@ -83,6 +83,9 @@ type Target struct {
 	Restarts bool
 	// Ends reports whether an exit with code 0 is the container's expected end.
 	Ends bool
+	// Optional reports whether the others can start without the container. They wait no longer than until the engine
+	// finds it unhealthy.
+	Optional bool
 	// Secrets filters what errors quote of its log, its responses and its probes. It may be nil.
 	Secrets *redact.Filter
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 )
 
@@ -25,7 +26,10 @@ func requireStillRunning(ctx context.Context, ws *workspace.Workspace, up *works
 		ranBefore := slices.ContainsFunc(up.Before.Nodes(), func(old engine.Container) bool {
 			return old.ID == c.ID && old.Phase == engine.PhaseRunning
 		})
-		return isDeclared && !ranBefore && !hasCheck && len(spec.Probes[c.Service]) == 0
+		mayFail := slices.ContainsFunc(up.Result.Plan.Steps, func(step plan.Step) bool {
+			return step.Service == c.Service && step.Optional
+		})
+		return isDeclared && !ranBefore && !mayFail && !hasCheck && len(spec.Probes[c.Service]) == 0
 	}
 	if up.Lab.Disposable() || !slices.ContainsFunc(up.Lab.Nodes(), isUnchecked) {
 		return nil

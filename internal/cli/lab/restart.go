@@ -38,7 +38,8 @@ func newRestartCommand(ws *workspace.Workspace) *cobra.Command {
 		Short: "Restart nodes of a running lab",
 		Long: `Restarts nodes in the order of their dependencies and waits until they are
 ready. Without names, it restarts all nodes of the lab. Stopped nodes are
-started, which ends the faults that took them down.
+started, which ends the faults that took them down. A service that depends on a
+restarted one with "restart: true" restarts after it.
 
 Changes in the lab's files are not applied; use "ddsctl lab apply" for that. To
 kill a node without warning, as in a crash, use "ddsctl fault inject kill".`,
