@@ -233,7 +233,7 @@ func serviceImages(lab *labs.Lab, minScale int) (refs []string) {
 	for _, name := range lab.Project.ServiceNames() {
 		service := lab.Project.Services[name]
 		ref := service.Image
-		if _, own := images.Own(ref); own && service.GetScale() >= minScale && !slices.Contains(refs, ref) {
+		if images.IsOwn(ref) && service.GetScale() >= minScale && !slices.Contains(refs, ref) {
 			refs = append(refs, ref)
 		}
 	}

@@ -54,7 +54,7 @@ func (c *call) prepareBases(ctx context.Context, t *task, spec *engine.BuildSpec
 	var remote []baseImage
 	anyLocal := len(spec.Contexts) > 0
 	for _, base := range all {
-		_, own := images.Own(base.ref)
+		own := images.IsOwn(base.ref)
 		if own {
 			if err := c.checkPlatform(ctx, base); err != nil {
 				return needs(base, err)

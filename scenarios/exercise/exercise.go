@@ -189,6 +189,8 @@ type Check struct {
 	Measured string         `json:"measured,omitempty"`
 	Why      string         `json:"why,omitempty"`
 	Points   float64        `json:"points"`
+	// Accurate reports whether a predicted number is well within its tolerance, and not merely close enough.
+	Accurate bool `json:"-"`
 
 	mistake  string           // the key of a wrong answer among the question's misconceptions
 	timedOut bool             // grading has run out of time, so another try can give a verdict

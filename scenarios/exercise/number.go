@@ -47,6 +47,7 @@ func gradeNumber(ex format.Exercise, e Evidence) Check {
 		c.weigh(hostload.Excused)
 	case accepted.Contains(guess), withUnit(guess, n.Unit) == c.Measured: // the screen shows it rounded
 		c.Verdict, c.Points = expect.Holds, float64(ex.Worth())
+		c.Accurate = answer.Accurate(*n, control, numfmt.Rounded(measured)).Contains(guess)
 	case guess < accepted.Low:
 		c.Verdict, c.Why, c.mistake = expect.Fails, "too low", format.TooLow
 	default:

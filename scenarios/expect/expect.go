@@ -94,6 +94,8 @@ type Result struct {
 	// When is the time of the decisive sample since the start of the run, if there is one.
 	When *time.Duration `json:"when_ns,omitempty"`
 	Why  string         `json:"why,omitempty"` // the reason if the verdict is Unknown or a recovery took too long
+	// Busy reports whether the verdict is Unknown because the machine was busy.
+	Busy bool `json:"-"`
 }
 
 // Compile compiles an expectation.

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -106,8 +107,7 @@ func warnOfReach(ctx context.Context, ws *workspace.Workspace, o workspace.Sourc
 	ws.Warn("the export reaches beyond the lab, and can contain files from outside its folder: " +
 		"read it before you run or share it")
 	for _, p := range refused {
-		what, _, _ := strings.Cut(p.Text, "; refused")
-		ws.Say("  %s: %s", p.Place(), what)
+		ws.Say("  %s: %s", p.Place(), cmp.Or(p.Untrusted, p.Text))
 	}
 }
 

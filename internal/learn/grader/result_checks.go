@@ -6,12 +6,10 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/labs/answer"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
-	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
 // checkPrinter prints the checks of a result.
@@ -58,12 +56,8 @@ func summarizeChecks(con *console.Console, ex format.Exercise, r exercise.Result
 }
 
 // accuracyOf returns the words for a predicted number that has earned its points.
-func accuracyOf(ex format.Exercise, c exercise.Check) string {
-	_, typed, _ := strings.Cut(c.Text, ": ")
-	guess, isNumber := lesson.Predicted(ex, typed)
-	measured, isMeasured := lesson.Predicted(ex, c.Measured)
-	control, _ := answer.ControlOf(ex) // the linter reports one that cannot be read
-	if isNumber && isMeasured && answer.Accurate(*ex.Predict.Number, control, measured).Contains(guess) {
+func accuracyOf(c exercise.Check) string {
+	if c.Accurate {
 		return "right"
 	}
 	return "close, which counts"
@@ -95,7 +89,7 @@ func tellCheck(con *console.Console, ex format.Exercise, i int, c exercise.Check
 	switch checks := ex.Checks(); {
 	case ex.Predict == nil && (c.Verdict == expect.Holds || c.Expected == ""), c.Expected == "" && c.Measured == "":
 	case ex.Predict != nil:
-		con.Tell("        the lab measured %s, so your answer is %s", c.Measured, accuracyOf(ex, c))
+		con.Tell("        the lab measured %s, so your answer is %s", c.Measured, accuracyOf(c))
 	case i < len(checks) && checks[i].Command != nil && checks[i].Command.Number == nil:
 		tellFound(con, exitCode.ReplaceAllString(c.Measured, ""))
 	default:

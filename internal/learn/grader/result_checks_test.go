@@ -40,10 +40,12 @@ func TestAVerdictInALessonShowsWhatFailedAndCountsTheRest(t *testing.T) {
 
 func TestAPredictionAtTheEdgeOfItsToleranceIsCalledClose(t *testing.T) {
 	n := format.Number{Unit: "%", Tolerance: format.Tolerance{Absolute: 8}}
+	n.Measure.Command = &format.Command{}
+	question := format.Exercise{Predict: &format.Predict{Number: &n}}
 	for guess, want := range map[string]string{"44 %": "is right", "52 %": "is close"} {
 		var shown strings.Builder
-		c := exercise.Check{Text: "your prediction: " + guess, Verdict: expect.Holds, Measured: "45 %"}
-		tellCheck(console.New(nil, &shown, &shown), format.Exercise{Predict: &format.Predict{Number: &n}}, 0, c)
+		evidence := exercise.Evidence{Answer: guess, Measure: &exercise.Sample{Ran: true, Output: "45"}}
+		tellCheck(console.New(nil, &shown, &shown), question, 0, exercise.Grade(question, evidence).Checks[0])
 		require.Contains(t, shown.String(), want)
 	}
 }

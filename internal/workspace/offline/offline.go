@@ -130,7 +130,7 @@ func (m machine) provide(ctx context.Context, requests []supply.Request) (names 
 			return nil, err
 		}
 		names = append(names, tagged(r.Ref), tagged(own))
-		if _, built := images.Own(r.Ref); r.Policy == pullAlways && !built && r.Build == nil && r.Ref != supply.Base {
+		if r.Policy == pullAlways && !images.IsOwn(r.Ref) && r.Build == nil && r.Ref != supply.Base {
 			m.ws.Warn(r.Ref + " has `pull_policy: always`, so its lab does not start without a network")
 		}
 		if strings.Contains(r.Ref, "@") {

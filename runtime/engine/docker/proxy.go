@@ -20,7 +20,7 @@ func (c *Client) proxies() types.MappingWithEquals {
 // containerProxies returns the proxy variables that Docker Compose would add to a container. The nodes that ddsctl
 // provides get none: they only call each other, and a proxy cannot reach them.
 func (c *Client) containerProxies(spec engine.ContainerSpec) []string {
-	_, ownImage := images.Own(spec.Service.Image)
+	ownImage := images.IsOwn(spec.Service.Image)
 	if ownImage || spec.Labels[engine.LabelHelper] != "" || extension.Has(spec.Service, extension.NoProxy) {
 		return nil
 	}

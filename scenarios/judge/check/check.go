@@ -116,7 +116,7 @@ func (l Lab) figure(ctx context.Context, text string, w Window) Result {
 		}
 		r := e.Judge(run)
 		if d := hostload.Of(run.Snapshots); r.Verdict == expect.Fails && e.InDoubt(r, d) {
-			r.Verdict, r.Why = expect.Unknown, d.Warning()
+			r.Verdict, r.Why, r.Busy = expect.Unknown, d.Warning(), true
 			return r
 		}
 		complete := !from.After(w.Earliest) || len(run.Snapshots) == len(l.Seen.Since(time.Time{}))

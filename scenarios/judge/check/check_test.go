@@ -111,6 +111,8 @@ func TestOnlyAFailureThatABusyMachineExplainsIsUnknown(t *testing.T) {
 		judge := func(text string) Result { return lab.Judge(t.Context(), expecting(text), last(2*second, 0)) }
 		assert.Equal(t, expect.Unknown, judge("achieved > 210/s").Verdict)
 		assert.Contains(t, judge("achieved > 210/s").Why, hostload.Mark)
+		assert.True(t, judge("achieved > 210/s").Busy)
+		assert.False(t, judge("achieved > 900/s").Busy)
 		assert.Equal(t, expect.Fails, judge("achieved > 900/s").Verdict)
 		assert.Equal(t, expect.Holds, judge("achieved < 210/s").Verdict)
 		assert.Equal(t, expect.Fails, judge("achieved < 195/s").Verdict, "waiting adds no responses")

@@ -225,10 +225,8 @@ func callersMark(s Symptom, cause bool) Mark {
 // sentence returns a symptom as a sentence. The name of a node or an operation keeps its case.
 func sentence(s Symptom) string {
 	text := s.String() + "."
-	for _, start := range []string{"a tenth ", "requests ", "connections "} {
-		if strings.HasPrefix(text, start) {
-			return strings.ToUpper(text[:1]) + text[1:]
-		}
+	if s.beginsWithName {
+		return text
 	}
-	return text
+	return strings.ToUpper(text[:1]) + text[1:]
 }

@@ -31,6 +31,7 @@ type Symptom struct {
 	operation string // "" for the whole link
 	// The parts of a sentence. Only one about failed requests begins with a percentage.
 	percentage, what, why string
+	beginsWithName        bool // of a node or an operation, which keeps its case
 }
 
 // String describes the symptom and its reason in a sentence, without the full stop.
@@ -194,15 +195,21 @@ func (c *link) requests(o operation) string {
 	switch {
 	case o.Name == "connect":
 		what = "connections"
-	case o.Name != "" && !c.opaque():
+	case c.namesOperation(o):
 		what = o.Name + " requests"
 	}
 	return fmt.Sprintf("%s from %s to %s", what, c.from.Name, c.to.Name)
 }
 
+// namesOperation reports whether an operation's requests are called by its name.
+func (c *link) namesOperation(o operation) bool {
+	return o.Name != "" && o.Name != "connect" && !c.opaque()
+}
+
 func (c *link) waiting() Symptom {
 	wait := c.overdue()
 	s := c.newSymptom(NoAnswer, "%s has waited for %s for %s", c.from.Name, c.to.Name, numfmt.Seconds(wait))
+	s.beginsWithName = true
 	s.Seconds = wait
 	s.delay = wait
 	return s
@@ -258,6 +265,7 @@ func (c *link) onlyRejects() bool {
 
 func (c *link) slow(o operation, than float64) Symptom {
 	s := c.newSymptom(Slow, "%s take %s", c.requests(o), numfmt.Seconds(o.Typical))
+	s.beginsWithName = c.namesOperation(o)
 	s.Seconds = o.Typical
 	s.delay = o.Typical - than
 	s.operation = o.Name

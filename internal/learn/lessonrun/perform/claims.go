@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
-	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 )
 
@@ -76,7 +74,7 @@ func (c Claims) hold() bool { return check.Hold(c.Results...) }
 
 // Disturbed reports whether a claim has no verdict because the machine was busy.
 func (c Claims) Disturbed() bool {
-	return slices.ContainsFunc(c.Results, func(r expect.Result) bool { return strings.HasPrefix(r.Why, hostload.Mark) })
+	return slices.ContainsFunc(c.Results, func(r expect.Result) bool { return r.Busy })
 }
 
 // Say prints each claim with its figure.
