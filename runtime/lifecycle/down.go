@@ -24,7 +24,7 @@ type DownOptions struct {
 	// Private means that the project is a private copy, which goes with all its volumes, whoever has created them.
 	Private bool
 	// Grace is the grace period for stopping containers. nil means the container's own period if it sets one or has
-	// data that outlives the lab, and plan.ShortGrace otherwise.
+	// data that outlives the lab, and at most plan.ShortGrace otherwise.
 	Grace  *time.Duration
 	DryRun bool
 	// Unless is an optional function. It is called with the project's state while no other process can change the

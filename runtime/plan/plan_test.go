@@ -332,7 +332,7 @@ func TestAVolumeIsNotThrownAway(t *testing.T) {
 	require.Contains(t, hint.Of(err), "lab down")
 }
 
-func TestTeardownTakesDependentsFirst(t *testing.T) {
+func TestTeardownOfAUsersProjectTakesDependentsFirst(t *testing.T) {
 	w := newWorld()
 	w.up(t, `
 services:
@@ -340,7 +340,7 @@ services:
   app: {image: app, depends_on: [db], scale: 2}
   sidecar: {image: s, network_mode: "service:app"}
 volumes: {data: {}}
-`)
+`, func(s *Spec) { s.Source = "/home/ada/shop" })
 	p := Teardown(w.state(), DeleteData)
 	require.Equal(t, []string{"stop container lab-app-1", "stop container lab-app-2"}, p.before("stop container lab-db-1"))
 	require.Equal(t, []string{"stop container lab-sidecar-1"}, p.before("stop container lab-app-1"))
@@ -350,6 +350,29 @@ volumes: {data: {}}
 		require.NoError(t, w.do(step))
 	}
 	require.True(t, w.state().Empty())
+}
+
+func TestTheNodesOfAPrivateCopyAreKilledInAnyOrderUnlessTheyAskForTime(t *testing.T) {
+	w := newWorld()
+	w.up(t, `
+services:
+  db: {image: db, volumes: ["data:/d"]}
+  log: {image: log, stop_grace_period: 30s}
+  app: {image: app, depends_on: [db, log]}
+volumes: {data: {}}
+`)
+
+	p := Teardown(w.state(), DeleteAll)
+
+	require.Empty(t, p.before("stop container lab-db-1"))
+	require.Equal(t, []string{"stop container lab-app-1"}, p.before("stop container lab-log-1"))
+	killed := map[string]bool{}
+	for _, step := range p.Steps {
+		if step.Kind == StopContainer {
+			killed[step.Service] = step.Grace != nil && *step.Grace == 0
+		}
+	}
+	require.Equal(t, map[string]bool{"db": true, "app": true, "log": false}, killed)
 }
 
 func TestOnlyWhatHasSomethingToSaveIsWaitedForLong(t *testing.T) {

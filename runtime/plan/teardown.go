@@ -3,6 +3,7 @@ package plan
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/userdata"
@@ -23,7 +24,8 @@ const (
 )
 
 // Teardown returns the steps that remove what ddsctl created in actual: containers, with dependents before their
-// dependencies, then networks and the selected volumes.
+// dependencies, then networks and the selected volumes. If nothing of a teaching lab or a private copy stays, its nodes
+// have nothing to save, so they are killed in any order.
 func Teardown(actual engine.State, deletion Deletion) Plan {
 	t := teardown{visited: map[string]departure{}, byService: map[string][]*engine.Container{}}
 	containers := slices.DeleteFunc(slices.Clone(actual.Containers), func(c engine.Container) bool { return !ours(c.Labels) })
@@ -43,6 +45,7 @@ func Teardown(actual engine.State, deletion Deletion) Plan {
 
 	kept := keptData(actual, deletion)
 	volumesGo := deletion != DeleteAnonymous && len(kept) == 0
+	t.discards = volumesGo && (deletion == DeleteAll || userdata.Disposable(actual))
 	for i := range containers {
 		t.visit(&containers[i], volumesGo)
 	}
@@ -129,6 +132,7 @@ type teardown struct {
 	plan      Plan
 	visited   map[string]departure           // by container ID
 	byService map[string][]*engine.Container // dependents by service, and by "\x00" and a provider's ID
+	discards  bool                           // nothing of the project stays
 }
 
 // departure contains the indexes of the steps after which a container has stopped and has been removed. They are -1
@@ -143,8 +147,14 @@ func (t *teardown) visit(c *engine.Container, volumesGo bool) departure {
 		return d
 	}
 	t.visited[c.ID] = departure{-1, -1}
+	step := removal(*c, "", volumesGo)
+	dependents := t.byService[c.Service]
+	if hasOwnGrace := step.Grace == nil; t.discards && c.Helper() == "" && !hasOwnGrace {
+		step.Grace, dependents = new(time.Duration(0)), nil
+	}
+
 	var ended, removed []int
-	for _, dependent := range t.byService[c.Service] {
+	for _, dependent := range dependents {
 		ended = append(ended, t.visit(dependent, volumesGo).ended)
 	}
 	for _, guest := range t.byService["\x00"+c.ID] {
@@ -152,7 +162,6 @@ func (t *teardown) visit(c *engine.Container, volumesGo bool) departure {
 		ended, removed = append(ended, d.ended), append(removed, d.removed)
 	}
 	var d departure
-	step := removal(*c, "", volumesGo)
 	runs := step.Running
 	if runs {
 		stop := step

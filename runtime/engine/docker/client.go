@@ -16,10 +16,10 @@ import (
 	"runtime"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/containerd/errdefs"
+	"github.com/moby/moby/api/types/system"
 	"github.com/moby/moby/client"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
@@ -45,9 +45,10 @@ type Client struct {
 	config   string // folder of Docker's client configuration
 	// environment reads an environment variable.
 	environment func(string) string
-	timeout     time.Duration        // see withTimeout
-	identities  *sync.Map            // see identify
-	podman      atomic.Pointer[bool] // see isPodman
+	timeout     time.Duration // see withTimeout
+	identities  *sync.Map     // see identify
+	podman      remembered[bool]
+	info        remembered[system.Info]
 }
 
 // New prepares a client for the engine. It connects on first use; Ping reports whether an engine answers.
@@ -111,11 +112,10 @@ func (c *Client) Ping(ctx context.Context) (err error) {
 func (c *Client) Info(ctx context.Context) (_ engine.Info, err error) {
 	ctx, answered := c.withTimeout(ctx, 0)
 	defer answered(&err)
-	result, err := c.api.Info(ctx, client.InfoOptions{})
+	i, err := c.systemInfo(ctx)
 	if err != nil {
 		return engine.Info{}, c.wrap(err, "ask the engine what it is")
 	}
-	i := result.Info
 	info := engine.Info{
 		Name: "docker", Version: i.ServerVersion, APIVersion: c.api.ClientVersion(), OS: i.OSType, Arch: i.Architecture,
 		KernelVersion: i.KernelVersion, CgroupVersion: i.CgroupVersion, CPUs: i.NCPU, MemoryBytes: i.MemTotal, Address: c.endpoint.Host,

@@ -135,17 +135,17 @@ func quotaFor(nano int64, has container.Resources) (quota, period int64) {
 
 // lacksCPULimits reports whether the engine says that it cannot limit the CPU time of a container.
 func (c *Client) lacksCPULimits(ctx context.Context) bool {
-	result, err := c.api.Info(ctx, client.InfoOptions{}) // the next call reports an engine that does not respond
-	return err == nil && !result.Info.CPUCfsQuota
+	info, err := c.systemInfo(ctx) // the next call reports an engine that does not respond
+	return err == nil && !info.CPUCfsQuota
 }
 
 // allCPUs returns the engine's number of CPUs, in billionths.
 func (c *Client) allCPUs(ctx context.Context) (int64, error) {
-	result, err := c.api.Info(ctx, client.InfoOptions{})
+	info, err := c.systemInfo(ctx)
 	if err != nil {
 		return 0, c.wrap(err, "ask the engine how many CPUs it has")
 	}
-	return int64(result.Info.NCPU) * 1e9, nil
+	return int64(info.NCPU) * 1e9, nil
 }
 
 // limits returns a container's limits in billionths of a CPU and in bytes, or 0 for no limit. A limit of all CPUs counts as none.

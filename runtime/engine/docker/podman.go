@@ -16,19 +16,12 @@ import (
 
 // isPodman reports whether the engine is Podman, whatever its socket is called. It remembers the answer.
 func (c *Client) isPodman(ctx context.Context) bool {
-	if known := c.podman.Load(); known != nil {
-		return *known
-	}
-
-	version, err := c.api.ServerVersion(ctx, client.ServerVersionOptions{})
-	if err != nil { // the next call reports an engine that does not respond
-		return false
-	}
-
-	is := slices.ContainsFunc(version.Components, func(part system.ComponentVersion) bool {
-		return part.Name == "Podman Engine"
+	is, _ := c.podman.get(func() (bool, error) { // the next call reports an engine that does not respond
+		version, err := c.api.ServerVersion(ctx, client.ServerVersionOptions{})
+		return slices.ContainsFunc(version.Components, func(part system.ComponentVersion) bool {
+			return part.Name == "Podman Engine"
+		}), err
 	})
-	c.podman.Store(&is)
 	return is
 }
 

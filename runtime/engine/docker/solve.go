@@ -31,8 +31,8 @@ const (
 // prefersRegistries reports whether the route /build would take a registry's image instead of a local one of the same
 // name. It does so with the containerd image store, and has no parameter against it.
 func (c *Client) prefersRegistries(ctx context.Context) (bool, error) {
-	result, err := c.api.Info(ctx, client.InfoOptions{})
-	return slices.Contains(result.Info.DriverStatus, [2]string{"driver-type", "io.containerd.snapshotter.v1"}), err
+	info, err := c.systemInfo(ctx)
+	return slices.Contains(info.DriverStatus, [2]string{"driver-type", "io.containerd.snapshotter.v1"}), err
 }
 
 // solve builds through BuildKit's own API, as `docker build` does, and returns the image's ID.
