@@ -19,6 +19,7 @@ import (
 const (
 	outageShare = 0.98                   // of a workload's requests fail in an outage
 	onsetShare  = 0.05                   // of them must fail before the window, because any fault hits those in flight
+	severeShare = 0.1                    // of them must fail beyond the control's, so that no hiccup explains it
 	lateSlack   = 250 * time.Millisecond // by which a late response exceeds the control's
 )
 
@@ -33,7 +34,14 @@ type Harm struct {
 	aspect          expect.Aspect
 	workload        string
 	isOutage        bool
-	inGain, inPrice bool // that figure measures it, too
+	moreFailed      float64 // the share of the requests that fail beyond the control's
+	inGain, inPrice bool    // that figure measures it, too
+}
+
+// IsSevere reports whether a harm is grave, and more than the few failed or late requests that any system has at times.
+func (h Harm) IsSevere() bool {
+	isHiccup := h.aspect == expect.AboutFailures && h.moreFailed < severeShare
+	return h.Grave && !isHiccup && h.aspect != expect.AboutLatency
 }
 
 // HarmsOf returns all harms of a trial. Only declarations decide which of them count, and which are grave.
@@ -83,6 +91,7 @@ func harmsIn(e format.Experiment, control, s *Service) (harms []Harm) {
 		if !mayFail && failsMore(usual.failed(), u.failed()) {
 			h := s.harm(u, expect.AboutFailures, "%s fail", numfmt.Percent(u.failed().Share()))
 			h.Grave, h.isOutage = isOutage || subjectOf(e).Includes(u.Workload), isOutage
+			h.moreFailed = u.failed().Share() - usual.failed().Share()
 			harms = append(harms, h)
 		}
 		if u.pilesUp() && clearlyMore(float64(u.Waiting[2]), float64(slices.Max(usual.Waiting[:]))) {

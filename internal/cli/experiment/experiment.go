@@ -25,15 +25,18 @@ Without a container engine, it prints the recorded table of a catalogue lab.
 With --before, it tests a change to a Compose project in Git. That revision is
 the control, and the working tree is the design. Both are built and started with
 new volumes, and go through at least five rounds of fault, healing and recovery.
-A difference only counts if it exceeds the spread between the rounds. The
-figures are failed requests, the slowest responses and the time to recover.
+The figures are failed requests, the slowest responses, the time to recover and
+the invariants of lab.yaml. A gain only counts if it exceeds the spread between
+the rounds, and a change only passes once the rounds have ruled out harm.
 Without --fault, the two are compared in the experiments of lab.yaml.
 
 The exit code is 0 if each design has done what it should, 4 if one has not, and
-1 if the experiment could not tell. A change should help.` + command.WhichTest,
+1 if the experiment could not tell. A change should help, unless you add
+--should not-harm, which suits most pull requests.` + command.WhichTest,
 		Example: `  ddsctl experiment sharded-redis
   ddsctl experiment circuit-breaker -o markdown > table.md
-  ddsctl experiment . --before main --fault 'pause db' --target http://web:8080/`,
+  ddsctl experiment . --before main --fault 'pause db' --target http://web:8080/
+  ddsctl experiment . --before main --fault 'restart db' --should not-harm`,
 		Args: command.Positional(cobra.RangeArgs(1, 2)),
 		ValidArgsFunction: func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 			if len(args) > 0 {
@@ -53,6 +56,10 @@ The exit code is 0 if each design has done what it should, 4 if one has not, and
 		"with --before: the `fault`, in the words of \"fault inject\", such as 'pause db' (may be repeated)")
 	flags.StringVar(&o.Target, "target", "",
 		"with --before: the `URL` that users request (default: the workloads of lab.yaml)")
+	flags.StringVar(&o.Should, "should", "",
+		"with --before: the `goal` of the change, help or not-harm (default: help)")
+	_ = cmd.RegisterFlagCompletionFunc("should",
+		cobra.FixedCompletions(experiment.Goals, cobra.ShellCompDirectiveNoFileComp))
 	flags.StringVarP(&o.Format, "output", "o", "table", "output `format`: "+experiment.FormatNames)
 	_ = cmd.RegisterFlagCompletionFunc("output",
 		cobra.FixedCompletions(experiment.Formats, cobra.ShellCompDirectiveNoFileComp))

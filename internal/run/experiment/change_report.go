@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/lib/quote"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
 )
@@ -68,7 +68,10 @@ func (c change) resultOf(v rounds.Verdict, control, own rounds.Side) result {
 
 	words, detail := v.Words()
 	before := design{Label: control.Label, Outcome: "the control"}
-	after := design{Label: own.Label, Should: string(format.EffectHelp), Verdict: v.Passes}
+	after := design{Label: own.Label, Should: "help", Verdict: v.Passes}
+	if c.Plan.Should == rounds.NotHarm {
+		after.Should = "not harm"
+	}
 	after.Outcome = strings.TrimSuffix(words+": "+detail, ": ")
 	for _, harm := range v.Harms {
 		after.Harms = append(after.Harms, harm.Text)
@@ -87,6 +90,10 @@ func (c change) resultOf(v rounds.Verdict, control, own rounds.Side) result {
 
 	headline := fmt.Sprintf("%s over %d rounds", strings.ToUpper(words[:1])+words[1:], v.Rounds)
 	after.Why = strings.TrimSuffix(headline+": "+detail, ": ") + "."
+	if v.Passes == expect.Fails && v.Outcome == experiment.Unchanged && v.Doubt == "" {
+		after.Why += " If the change only has to do no harm, add --should not-harm."
+	}
+
 	r.Designs = []design{before, after}
 	if v.IsUnhurt {
 		r.Problem = "The fault hurts neither side, so it cannot show what the change does. " +
@@ -172,6 +179,9 @@ func (c change) command() string {
 	}
 	if c.Target != "" {
 		words = append(words, "--target", c.Workloads[0].Redacted().Target[0])
+	}
+	if c.Plan.Should == rounds.NotHarm {
+		words = append(words, "--should", string(rounds.NotHarm))
 	}
 	if c.Trust {
 		words = append(words, "--trust")

@@ -143,6 +143,7 @@ func (s *series) playRound(ctx context.Context) (problem string, err error) {
 	}
 
 	for i, r := range both {
+		r.Healthy = &s.sides[i].Healthy
 		r.Trial.Seen = nil // nothing reads them again, and they are large
 		s.sides[i].Rounds = append(s.sides[i].Rounds, r)
 	}

@@ -37,7 +37,9 @@ func plansOf(o Options, lab *labs.Lab, control string) (plans []rounds.Plan, err
 
 	for _, e := range chosen {
 		e.Designs = []format.Candidate{{Label: control}, {Label: workingTree, Should: format.EffectHelp}}
-		plans = append(plans, rounds.Plan{Experiment: e, OwnFigure: o.Faults == nil, Workloads: workloads})
+		plans = append(plans, rounds.Plan{
+			Experiment: e, Should: rounds.Goal(o.Should), OwnFigure: o.Faults == nil, Workloads: workloads,
+		})
 	}
 	return plans, nil
 }

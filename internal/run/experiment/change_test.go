@@ -21,6 +21,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
+	"github.com/ddsctl/ddsctl/scenarios/judge/recovery"
 )
 
 func round(failed, slowest float64) rounds.Round {
@@ -28,7 +29,7 @@ func round(failed, slowest float64) rounds.Round {
 }
 
 func stuck(r rounds.Round) rounds.Round {
-	r.Recovery = rounds.Recovery{Seconds: 20, Broken: "100 % of the requests fail"}
+	r.Recovery = recovery.Result{Seconds: 20, Broken: "100 % of the requests fail"}
 	return r
 }
 
@@ -129,8 +130,8 @@ slowest responses   2ms               2ms
 ✓  "working tree" should help
    Better over 5 rounds.
 
-After the fault was healed, main (26d0b08) did not recover in 5 of 5 rounds, and
-was started again each time: 100 % of the requests fail.
+After the fault was healed, main (26d0b08) did not recover in 5 of 5 rounds: 100
+% of the requests fail.
 
 Not checked: whether the responses (users) are right. They vary even without the
 fault, or could not be sampled.
@@ -144,19 +145,20 @@ ddsctl experiment . --before main --fault 'restart db' --target http://ada:xxxxx
 }
 
 func TestEveryFormatHasTheSameVerdict(t *testing.T) {
-	dropping := round(0, 0.002)
-	dropping.Untaken = 200
-
+	good, outage := round(0, 0.2), round(200, 0.002)
 	for _, want := range []struct {
-		own                    rounds.Round
+		own                    *script
 		verdict                expect.Verdict
 		outcome, word, counted string
 	}{
-		{round(0, 0.2), expect.Holds, "better", "Passed", `failures="0" errors="0"`},
-		{round(200, 0.002), expect.Fails, "worse: 100 % fail", "Failed", `failures="1" errors="0"`},
-		{dropping, expect.Unknown, "could not tell: confirmed writes may be lost", "Unknown", `errors="1"`},
+		{playing(good), expect.Holds, "better", "Passed", `failures="0" errors="0"`},
+		{playing(outage), expect.Fails, "worse: 100 % fail in 5 of 5 rounds", "Failed", `failures="1" errors="0"`},
+		{
+			playing(good, good, good, outage), expect.Unknown, "could not tell: 100 % fail in 3 of 12 rounds",
+			"Unknown", `errors="1"`,
+		},
 	} {
-		r, _, err := compared(t, playing(round(145, 2)), playing(want.own))
+		r, _, err := compared(t, playing(round(145, 2)), want.own)
 		require.NoError(t, err)
 
 		var read report

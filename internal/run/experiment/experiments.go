@@ -19,6 +19,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
 )
 
 // Options are the options of `ddsctl experiment`.
@@ -33,7 +34,12 @@ type Options struct {
 	Before string
 	Faults []string
 	Target string
+	// Should is one of the Goals, or "" for the first.
+	Should string
 }
+
+// Goals are the values of --should.
+var Goals = []string{string(rounds.Help), string(rounds.NotHarm)}
 
 const changeExample = "--before main --fault 'pause SERVICE' --target http://SERVICE:PORT/"
 
@@ -44,6 +50,11 @@ func (o Options) check() error {
 	case o.Before == "" && (o.Faults != nil || o.Target != ""):
 		return hint.Wrap(exit.Usagef("--fault and --target need --before"),
 			"name the revision without your change: --before HEAD if you have not committed it")
+	case o.Should != "" && !slices.Contains(Goals, o.Should):
+		return exit.Usagef("unknown value %q for --should: use %s", o.Should, strings.Join(Goals, " or "))
+	case o.Should != "" && o.Before == "":
+		return hint.Wrap(exit.Usagef("--should needs --before"),
+			"a lab declares in lab.yaml what each of its designs should do")
 	case o.Faults != nil && o.Name != "":
 		return exit.Usagef("give either the name of an experiment or --fault, not both")
 	}

@@ -18,7 +18,7 @@ const (
 	excerptLead = 24
 )
 
-// content compares the responses of one page with the healthy ones of the same side.
+// content compares the responses of one page with the healthy ones of the same start.
 type content struct {
 	// isExact is true if the healthy responses never vary, so that any difference shows.
 	isExact bool
@@ -28,34 +28,50 @@ type content struct {
 }
 
 // contentOf uses the strictest comparison that healthy responses pass. Those of the control after each recovery show
-// whether the page changes by itself over time.
-func contentOf(at page, control, own Side) content {
-	healthy := own.Healthy.during[at]
-	if len(healthy) < sample.MinHealthy {
-		return content{}
+// whether the page changes by itself over time. What the control responds under the fault is not the change's doing.
+func contentOf(at page, control, own Side) (c content) {
+	varies := func(r Round) bool {
+		return len(slices.CompactFunc(slices.Clone(r.Healthy.during[at]), isSame)) > 1
+	}
+	drifts := func(compare func(healthy, replies []response.Reply) []response.Reply) bool {
+		return control.count(func(r Round) bool { return compare(r.Healthy.during[at], r.afterwards[at]) != nil }) > 0
 	}
 
-	var later, controlLater []response.Reply
-	for i, r := range own.Rounds {
-		later = slices.Concat(later, r.during[at], r.afterwards[at])
-		controlLater = append(controlLater, control.Rounds[i].afterwards[at]...)
+	unlike := changed
+	if c.isExact = own.count(varies) == 0 && !drifts(different); c.isExact {
+		unlike = different
+	} else if drifts(changed) {
+		return c
 	}
 
-	c := content{sampled: len(later), usual: healthy[0]}
-	controlHealthy := control.Healthy.during[at]
-	switch {
-	case different(healthy, healthy) == nil && different(controlHealthy, controlLater) == nil:
-		c.isExact, c.unusual = true, different(healthy, later)
-	case changed(controlHealthy, controlLater) == nil:
-		c.unusual = changed(healthy, later)
+	var known []response.Reply
+	for _, r := range control.Rounds {
+		known = append(known, unlike(r.Healthy.during[at], r.during[at])...)
+	}
+
+	for _, r := range own.Rounds {
+		healthy, later := r.Healthy.during[at], slices.Concat(r.during[at], r.afterwards[at])
+		if len(healthy) < sample.MinHealthy {
+			continue
+		}
+
+		unusual := unlike(healthy, later)
+		if known != nil {
+			unusual = unlike(known, unusual)
+		}
+		if c.unusual == nil {
+			c.usual = healthy[0]
+		}
+		c.sampled, c.unusual = c.sampled+len(later), append(c.unusual, unusual...)
 	}
 	return c
 }
 
-// different returns the replies that are not exactly like the first healthy one.
+// different returns the replies that are not exactly like any healthy one.
 func different(healthy, replies []response.Reply) (found []response.Reply) {
 	for _, r := range replies {
-		if len(healthy) > 0 && !isSame(r, healthy[0]) {
+		isLike := func(usual response.Reply) bool { return isSame(r, usual) }
+		if len(healthy) > 0 && !slices.ContainsFunc(healthy, isLike) {
 			found = append(found, r)
 		}
 	}

@@ -18,6 +18,14 @@ const (
 	minRecovery    = 1.0  // seconds
 )
 
+// A figure shows a large harm if it has doubled, and has risen by this much. A pass must rule that out.
+const (
+	largeFactor      = 2
+	largeFailedShare = 0.02
+	largeSlowest     = 0.1 // seconds
+	largeRecovery    = 2.0 // seconds
+)
+
 // The keys of the figures.
 const (
 	Gain     = "figure" // of a declared experiment
@@ -25,12 +33,15 @@ const (
 	Failed   = "failed"
 	Slowest  = "slowest"
 	Recovers = "recovery"
+	Breaks   = "invariants"
 )
 
 // metric is something that each round measures.
 type metric struct {
 	key, name string
 	as        format.Experiment // says how two results are compared
+	// large is the rise from which a harm is large. If it is 0, every clear change for the worse is.
+	large float64
 	// of returns the result to compare, and the amount to show. The result has a Problem if it was not measured.
 	of func(Round) (experiment.Result, Amount)
 }
@@ -49,28 +60,45 @@ func apart(value, margin float64) experiment.Result {
 var (
 	asTime = format.Experiment{Unit: "s"}
 
-	failures = metric{Failed, "failed requests", format.Experiment{}, func(r Round) (experiment.Result, Amount) {
-		_, unserved := r.requests()
-		return apart(r.failedShare(), minFailedShare), Amount{unserved, fmt.Sprint(unserved)}
-	}}
+	failures = metric{
+		key: Failed, name: "failed requests", large: largeFailedShare,
+		of: func(r Round) (experiment.Result, Amount) {
+			_, unserved := r.requests()
+			return apart(r.failedShare(), minFailedShare), Amount{unserved, fmt.Sprint(unserved)}
+		},
+	}
 
-	slowest = metric{Slowest, "slowest responses", asTime, func(r Round) (experiment.Result, Amount) {
-		return apart(r.Slowest, minSlowest), Amount{r.Slowest, numfmt.Seconds(r.Slowest)}
-	}}
+	slowest = metric{
+		key: Slowest, name: "slowest responses", as: asTime, large: largeSlowest,
+		of: func(r Round) (experiment.Result, Amount) {
+			return apart(r.Slowest, minSlowest), Amount{r.Slowest, numfmt.Seconds(r.Slowest)}
+		},
+	}
 
-	recovery = metric{Recovers, "recovered after", asTime, func(r Round) (experiment.Result, Amount) {
-		seconds := r.Recovery.Seconds
-		text := fmt.Sprintf("%.1fs", seconds)
-		if r.isBroken() {
-			text = fmt.Sprintf("not in %.0fs", seconds)
-		}
-		return apart(seconds, minRecovery), Amount{seconds, text}
-	}}
+	recoveryTime = metric{
+		key: Recovers, name: "recovered after", as: asTime, large: largeRecovery,
+		of: func(r Round) (experiment.Result, Amount) {
+			return apart(r.Recovery.Time(), minRecovery), Amount{r.Recovery.Seconds, r.Recovery.String()}
+		},
+	}
+
+	brokenInvariants = metric{
+		key: Breaks, name: "broken invariants",
+		of: func(r Round) (experiment.Result, Amount) {
+			count := 0.0
+			for k := range r.Invariants {
+				if r.breaks(k) {
+					count++
+				}
+			}
+			return experiment.Result{Value: count}, Amount{count, fmt.Sprint(count)}
+		},
+	}
 )
 
 // declared returns the metric for a figure of an experiment. result returns nil if a trial lacks it.
 func declared(key string, e format.Experiment, result func(experiment.Trial) *experiment.Result) metric {
-	return metric{key, e.Figure, e, func(r Round) (experiment.Result, Amount) {
+	return metric{key: key, name: e.Figure, as: e, of: func(r Round) (experiment.Result, Amount) {
 		own := result(r.Trial)
 		if own == nil {
 			return experiment.Result{Problem: "it was not measured"}, Amount{}
@@ -80,7 +108,10 @@ func declared(key string, e format.Experiment, result func(experiment.Trial) *ex
 }
 
 func (p Plan) metrics() []metric {
-	standard := []metric{failures, slowest, recovery}
+	standard := []metric{failures, slowest, recoveryTime}
+	if len(p.Invariants) > 0 {
+		standard = append(standard, brokenInvariants)
+	}
 	if !p.OwnFigure {
 		return standard
 	}
@@ -99,10 +130,21 @@ func (p Plan) metrics() []metric {
 func (m metric) change(from, to Round) experiment.Change {
 	a, _ := m.of(from)
 	b, _ := m.of(to)
-	if a.Problem != "" || b.Problem != "" {
+	switch {
+	case a.Problem != "", b.Problem != "":
 		return experiment.Same
+	case math.IsInf(max(a.Value, b.Value), 1): // never is worse than any time
+		return experiment.Better * experiment.Change(cmp.Compare(a.Value, b.Value))
 	}
 	return experiment.Compare(m.as, a, b)
+}
+
+// harmsMuch reports whether a round shows a large harm, compared with another one.
+func (m metric) harmsMuch(from, to Round) bool {
+	a, _ := m.of(from)
+	b, _ := m.of(to)
+	isLarge := m.large == 0 || b.Value > max(largeFactor*a.Value, a.Value+m.large)
+	return isLarge && m.change(from, to) == experiment.Worse
 }
 
 // rank compares two sides. Only changes of a size count.
@@ -127,6 +169,8 @@ type Figure struct {
 	Slight Finding
 	// Agree is the number of rounds in which the two sides have differed as the Finding says.
 	Agree int
+	// MayHarm is true unless the rounds rule out that the change is worse in this figure.
+	MayHarm bool
 }
 
 // Spread is one side's figure over the rounds. Its amounts are nil if they were not measured.
@@ -135,13 +179,16 @@ type Spread struct {
 	Lowest  *Amount  `json:"lowest,omitempty"`
 	Highest *Amount  `json:"highest,omitempty"`
 	Rounds  []Amount `json:"rounds"`
-	// Healthy is the figure without the fault.
+	// Healthy is the median without the fault.
 	Healthy *Amount `json:"healthy,omitempty"`
 }
 
 func (m metric) figure(control, own Side) Figure {
 	f := Figure{Key: m.key, Name: m.name, Control: m.spread(control), Own: m.spread(own)}
 	f.Finding, f.Slight = m.rank(control, own, experiment.Better), m.rank(control, own, experiment.SlightlyBetter)
+
+	showsLargeHarm := func(i, j int) bool { return m.harmsMuch(control.Rounds[i], own.Rounds[j]) }
+	f.MayHarm = f.Finding < Level || !rulesOut(len(own.Rounds), showsLargeHarm)
 
 	for i, r := range own.Rounds {
 		if int(m.change(control.Rounds[i], r))*int(f.Finding) > 0 {
@@ -152,21 +199,43 @@ func (m metric) figure(control, own Side) Figure {
 }
 
 func (m metric) spread(side Side) (s Spread) {
-	if result, amount := m.of(side.Healthy); result.Problem == "" && m.key != Recovers {
-		s.Healthy = &amount
-	}
+	var healthy []Round
 	for _, r := range side.Rounds {
+		healthy = append(healthy, *r.Healthy)
 		if result, amount := m.of(r); result.Problem == "" {
 			s.Rounds = append(s.Rounds, amount)
 		}
 	}
-	if len(s.Rounds) == 0 {
-		return s
+
+	if sorted := m.sorted(side.Rounds); len(sorted) > 0 {
+		s.Lowest, s.Median, s.Highest = &sorted[0], &sorted[len(sorted)/2], &sorted[len(sorted)-1]
+	}
+	needsFault := m.key == Recovers || m.key == Breaks
+	if sorted := m.sorted(healthy); len(sorted) > 0 && !needsFault {
+		s.Healthy = &sorted[len(sorted)/2]
+	}
+	return s
+}
+
+// sorted returns the amounts of the rounds that have one, in ascending order. Never comes last.
+func (m metric) sorted(rounds []Round) (amounts []Amount) {
+	type measured struct {
+		order  float64
+		amount Amount
 	}
 
-	sorted := slices.SortedFunc(slices.Values(s.Rounds), func(a, b Amount) int { return cmp.Compare(a.Value, b.Value) })
-	s.Lowest, s.Median, s.Highest = &sorted[0], &sorted[len(sorted)/2], &sorted[len(sorted)-1]
-	return s
+	var all []measured
+	for _, r := range rounds {
+		if result, amount := m.of(r); result.Problem == "" {
+			all = append(all, measured{result.Value, amount})
+		}
+	}
+
+	slices.SortFunc(all, func(a, b measured) int { return cmp.Compare(a.order, b.order) })
+	for _, one := range all {
+		amounts = append(amounts, one.amount)
+	}
+	return amounts
 }
 
 // String returns the median, and the range if the rounds differ.
@@ -194,7 +263,7 @@ func (f Figure) Words() string {
 		return experiment.SlightlyBetter.String()
 	case f.Slight == ClearlyWorse:
 		return experiment.SlightlyWorse.String()
-	case f.Finding != Level:
+	case f.Finding != Level, f.MayHarm:
 		return Unclear
 	}
 	return ""
@@ -206,6 +275,10 @@ func (p Plan) Summary(r Round) string {
 	text := fmt.Sprintf("%.0f of %.0f failed, slowest %s", unserved, due, numfmt.Seconds(r.Slowest))
 	if p.OwnFigure && r.Trial.Valid() {
 		text = fmt.Sprintf("%s: %s, %.0f failed", p.Experiment.Figure, r.Trial.Text(p.Experiment), unserved)
+	}
+
+	if _, broken := brokenInvariants.of(r); broken.Value > 0 {
+		text += ", breaks an invariant"
 	}
 
 	switch {

@@ -1,53 +1,139 @@
 package rounds
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 )
 
-// rankedHarm is a harm that the guardrails have found in some pairs of rounds.
-type rankedHarm struct {
+// gravity is how bad a harm is.
+type gravity int
+
+const (
+	tolerable gravity = iota // a gain can be worth it
+	grave                    // no gain makes up for it, if it is clear
+	severe                   // a single round with it must not be overlooked
+)
+
+// harm is something that is worse in one round than in a round of the other side.
+type harm struct {
 	experiment.Harm
 
-	finding Finding
+	gravity gravity
 }
 
-// rankHarms applies the guardrails to every pair of rounds, in both directions. A harm that each side does to the other
-// by turns is chance. A harm is ranked once as it is, and once more with only the pairs in which it is grave.
+func (h harm) includes(other harm) bool { return h.Kind == other.Kind && h.gravity >= other.gravity }
+
+// harmsOf compares two rounds: by the invariants, the recovery, and the guardrails with the fault and without it.
+func (p Plan) harmsOf(usual, r Round) (harms []harm) {
+	addSevere := func(text string) {
+		harms = append(harms, harm{experiment.Harm{Text: text, Kind: text, Grave: true}, severe})
+	}
+	for k, i := range p.Invariants {
+		if r.breaks(k) && !usual.breaks(k) {
+			addSevere(`it breaks "` + i.Name + `"`)
+		}
+	}
+	if r.isBroken() && !usual.isBroken() {
+		addSevere("it stays broken")
+	}
+
+	usual.Trial.Healthy, r.Trial.Healthy = &usual.Healthy.Trial, &r.Healthy.Trial
+	for _, h := range experiment.HarmsOf(p.Experiment, usual.Trial, r.Trial) {
+		switch {
+		case h.IsSevere():
+			harms = append(harms, harm{h, severe})
+		case h.Grave:
+			harms = append(harms, harm{h, grave})
+		default:
+			harms = append(harms, harm{h, tolerable})
+		}
+	}
+	return harms
+}
+
+// withoutReplies returns a round that is no yardstick for the content of responses.
+func (r Round) withoutReplies() Round {
+	healthy := *r.Healthy
+	r.Trial.Replies, healthy.Trial.Replies, r.Healthy = nil, nil, &healthy
+	return r
+}
+
+// rankedHarm is a harm that some pairs of rounds show. Its text says how often it came.
+type rankedHarm struct {
+	harm
+
+	finding Finding
+	rounds  []int // of the change, in which it stands out from a good part of the control's rounds
+}
+
+// pairs has the harms for each round of the control, and each round of the change.
+type pairs [][][]harm
+
+func (p pairs) show(h harm, control, own int) bool {
+	return slices.ContainsFunc(p[control][own], func(other harm) bool { return other.includes(h) })
+}
+
+// rankHarms compares every pair of rounds in both directions, because a harm that each side does to the other by turns
+// is chance. It ranks a harm once for each gravity in which it occurs, and returns the gravest ones first.
 func (p Plan) rankHarms(control, own Side) (ranked []rankedHarm) {
-	type pair struct{ control, own int }
-	done, suffered := map[pair][]experiment.Harm{}, map[pair][]experiment.Harm{}
-	withoutFault := experiment.HarmsWithoutFault(p.Experiment, &control.Healthy.Trial, &own.Healthy.Trial)
-	for i, a := range control.Rounds {
-		for j, b := range own.Rounds {
-			usual, t := a.Trial, b.Trial
-			usual.Healthy, t.Healthy = nil, nil
-			done[pair{i, j}] = append(experiment.HarmsOf(p.Experiment, usual, t), withoutFault...)
-
-			usual.Replies = nil // only the control's show what is usual
-			suffered[pair{i, j}] = experiment.HarmsOf(p.Experiment, t, usual)
-
-			for _, h := range done[pair{i, j}] {
-				isKnown := func(other rankedHarm) bool { return other.Kind == h.Kind && other.Grave == h.Grave }
-				if !slices.ContainsFunc(ranked, isKnown) {
-					ranked = append(ranked, rankedHarm{Harm: h})
-				}
-			}
+	done, suffered := make(pairs, len(control.Rounds)), make(pairs, len(control.Rounds))
+	for i, usual := range control.Rounds {
+		for _, r := range own.Rounds {
+			done[i] = append(done[i], p.harmsOf(usual, r))
+			suffered[i] = append(suffered[i], p.harmsOf(r.withoutReplies(), usual))
 		}
 	}
 
-	for at, h := range ranked {
-		isLike := func(other experiment.Harm) bool { return other.Kind == h.Kind && (other.Grave || !h.Grave) }
-		ranked[at].finding = rank(len(own.Rounds), func(i, j int) int {
-			switch {
-			case slices.ContainsFunc(done[pair{i, j}], isLike):
-				return -1
-			case slices.ContainsFunc(suffered[pair{i, j}], isLike):
-				return 1
-			}
-			return 0
-		})
+	for _, h := range slices.Concat(slices.Concat(done...)...) {
+		isKnown := func(other rankedHarm) bool { return other.Kind == h.Kind && other.gravity == h.gravity }
+		if !slices.ContainsFunc(ranked, isKnown) {
+			ranked = append(ranked, rankHarm(h, done, suffered))
+		}
 	}
+
+	slices.SortStableFunc(ranked, func(a, b rankedHarm) int { return cmp.Compare(b.gravity, a.gravity) })
+	return ranked
+}
+
+// rankHarm needs less evidence for a severe harm that the control has never shown. One such round is a suspicion that
+// further good rounds do not clear, and Min of them are proof.
+func rankHarm(h harm, done, suffered pairs) rankedHarm {
+	rounds, ranked := len(done), rankedHarm{harm: h}
+	ranked.finding = rank(rounds, func(i, j int) (score int) {
+		if done.show(h, i, j) {
+			score--
+		}
+		if suffered.show(h, i, j) {
+			score++
+		}
+		return score
+	})
+
+	unmatched := 0
+	for j := range rounds {
+		lost := 0
+		for i := range rounds {
+			if done.show(h, i, j) {
+				lost++
+			}
+		}
+
+		if float64(lost) >= minLead*float64(rounds) {
+			ranked.rounds = append(ranked.rounds, j)
+		}
+		if lost == rounds && h.gravity == severe {
+			unmatched++
+		}
+	}
+
+	if unmatched >= Min {
+		ranked.finding = ClearlyWorse
+	} else if unmatched > 0 {
+		ranked.finding = min(ranked.finding, PerhapsWorse)
+	}
+	ranked.Text += fmt.Sprintf(" in %d of %d rounds", len(ranked.rounds), rounds)
 	return ranked
 }

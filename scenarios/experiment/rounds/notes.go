@@ -14,44 +14,41 @@ type Note struct {
 	// Excerpts quote those responses. They may contain personal data, so they are in no report.
 	Excerpts []string `json:"-" yaml:"-"`
 
-	doubt string // the note in a few words, if it rules out a pass
+	doubt  string // the note in a few words, if it rules out a pass
+	isOpen bool   // more rounds may remove the doubt
 }
 
-func brokenNotes(sides ...Side) (notes []Note) {
-	for _, s := range sides {
-		at := slices.IndexFunc(s.Rounds, Round.isBroken)
-		if at < 0 {
-			continue
-		}
+// recoveryNotes names what has not recovered, and what makes the change recover later than the control.
+func recoveryNotes(control, own Side, back Figure) (notes []Note) {
+	add := func(text string, r Round) {
+		notes = append(notes, Note{Text: strings.TrimSpace(text + " " + r.Recovery.Advice())})
+	}
 
-		notes = append(notes, Note{Text: fmt.Sprintf(
-			"After the fault was healed, %s did not recover in %d of %d rounds, and was started again each time: %s.",
-			s.Label, s.count(Round.isBroken), len(s.Rounds), s.Rounds[at].Recovery.Broken)})
+	for _, s := range []Side{control, own} {
+		if at := slices.IndexFunc(s.Rounds, Round.isBroken); at >= 0 {
+			add(fmt.Sprintf("After the fault was healed, %s did not recover in %d of %d rounds: %s.",
+				s.Label, s.count(Round.isBroken), len(s.Rounds), s.Rounds[at].Recovery.Broken), s.Rounds[at])
+		}
+	}
+
+	at := slices.IndexFunc(own.Rounds, func(r Round) bool { return r.Recovery.Last != "" })
+	if at >= 0 && back.MayHarm {
+		r := own.Rounds[at]
+		add(fmt.Sprintf("In round %d, %s took %s to recover. The last symptom was: %s.",
+			at+1, own.Label, r.Recovery, r.Recovery.Last), r)
 	}
 	return notes
 }
 
-// doubts returns the signs that the change only looks successful. Only the user can say whether it is right.
-func (p Plan) doubts(control, own Side) (notes []Note) {
-	untaken := 0
-	for _, r := range own.Rounds {
-		untaken += r.Untaken
-	}
-	if untaken > 0 {
-		notes = append(notes, Note{doubt: "confirmed writes may be lost", Text: fmt.Sprintf(
-			"About %d writes were confirmed while nothing behind the service took them, and they did not arrive after "+
-				"the recovery. If they are kept elsewhere, prove it: %s.", untaken, readBackAdvice)})
-	}
-
+// contentNotes questions responses that only look successful. Only the user can say whether they are right.
+func (p Plan) contentNotes(control, own Side) (notes []Note) {
 	for _, at := range p.pages() {
 		if c := contentOf(at, control, own); c.differs() {
 			notes = append(notes, p.noteOn(at, c))
 		}
 	}
-	return slices.DeleteFunc(notes, func(n Note) bool { return n.doubt == "" })
+	return notes
 }
-
-const readBackAdvice = "give the workload in lab.yaml a step that reads each write back, with expect_body"
 
 // noteOn describes unusual responses. They are no doubt if the user has said what is right.
 func (p Plan) noteOn(at page, c content) Note {
@@ -78,10 +75,7 @@ func (p Plan) mayChange(workload string) bool {
 
 // unchecked says what a pass does not prove.
 func (p Plan) unchecked(control, own Side) (notes []Note) {
-	var writers, readers []string
-	for _, w := range p.blindWriters() {
-		writers = append(writers, w.Name)
-	}
+	var readers []string
 	for _, w := range p.Workloads {
 		if !speaksHTTP(w) {
 			readers = append(readers, w.Name)
@@ -89,18 +83,17 @@ func (p Plan) unchecked(control, own Side) (notes []Note) {
 	}
 
 	for _, at := range p.pages() {
-		switch c := contentOf(at, control, own); {
-		case c.differs():
-			notes = append(notes, p.noteOn(at, c))
-		case !at.isChecked && (!c.isExact || c.sampled == 0):
+		c := contentOf(at, control, own)
+		isCompared := c.differs() || (c.isExact && c.sampled > 0)
+		if !at.isChecked && !isCompared {
 			readers = append(readers, at.workload)
 		}
 	}
 
-	if writers != nil {
+	if writers := p.uncheckedWriters(); writers != nil {
 		notes = append(notes, Note{Text: fmt.Sprintf(
-			"Not checked: whether the writes (%s) were stored. To check that, %s.",
-			strings.Join(writers, ", "), readBackAdvice)})
+			"Not checked: whether the writes (%s) were stored. To check that, declare an invariant in lab.yaml.",
+			strings.Join(writers, ", "))})
 	}
 	if readers != nil {
 		notes = append(notes, Note{Text: fmt.Sprintf(

@@ -47,8 +47,8 @@ func responding(f figures, p Plan, healthy, faulty func(n int) string) Side {
 		return all
 	}
 
-	s.Healthy.during = read(20, healthy)
 	for i := range s.Rounds {
+		s.Rounds[i].Healthy.during = read(20, healthy)
 		s.Rounds[i].during, s.Rounds[i].afterwards = read(4, faulty), read(1, healthy)
 	}
 	return s
@@ -60,7 +60,7 @@ func TestOtherContentIsNoPlainPass(t *testing.T) {
 	numbered := func(body string) func(int) string {
 		return func(n int) string { return fmt.Sprintf(`{"request":%d,"products":%s}`, 1000+n, body) }
 	}
-	hourly := func(n int) string { return fmt.Sprint(products, " at ", 10+n/21) }
+	hourly := func(n int) string { return fmt.Sprint(products, " at ", 10+(n+4)/25) }
 	const differs, unchecked = "responses differ from the healthy ones", "Not checked: whether the responses"
 
 	for name, want := range map[string]struct {
@@ -90,6 +90,15 @@ func TestOtherContentIsNoPlainPass(t *testing.T) {
 		assert.Equal(t, want.note == "", len(v.Notes) == 0, name)
 		assert.Contains(t, fmt.Sprint(v.Notes), want.note, name)
 	}
+}
+
+func TestOtherContentThatTheControlHasTooIsNoDoubt(t *testing.T) {
+	p := harmless(plan(usersWith()))
+	control := responding(well, p, always(products), always(invented))
+
+	assert.Equal(t, "no harm", wordsOf(p.Judge(control, responding(well, p, always(products), always(invented)))))
+	assert.Equal(t, "could not tell: responses differ from the healthy ones",
+		wordsOf(p.Judge(control, responding(well, p, always(products), always("[]")))))
 }
 
 func TestANoteDescribesResponsesAndItsExcerptsShowWhereTheyDiffer(t *testing.T) {
@@ -124,7 +133,8 @@ func snapshotsOf(moments ...[]moment) (seen []telemetry.Snapshot) {
 		s.Nodes[0].Role = "client"
 
 		link := func(from, to, protocol string, ended, failed uint64) {
-			requests := &telemetry.Requests{Protocol: protocol, Latest: telemetry.Counts{Ended: ended, Failed: failed}}
+			counts := telemetry.Counts{Sent: ended, Ended: ended, Failed: failed}
+			requests := &telemetry.Requests{Protocol: protocol, Latest: counts}
 			s.Links = append(s.Links, telemetry.Link{From: from, To: to, Requests: requests})
 		}
 		link("client", "proxy", "http", 10, 10-m.served)
@@ -153,41 +163,4 @@ func snapshotsOf(moments ...[]moment) (seen []telemetry.Snapshot) {
 
 func healthyTrial(m moment) experiment.Trial {
 	return experiment.Trial{From: origin, To: origin.Add(10 * time.Second), Seen: snapshotsOf(lasting(11, m))}
-}
-
-func TestWritesThatNothingTakesAreCounted(t *testing.T) {
-	dropping, after, catchingUp := moment{10, 0, 0}, lasting(3, working), lasting(1, moment{10, 60, 0})
-	writers, readers := plan(usersWith(login, review)), plan(usersWith(login, workload.Operation{Path: "/me"}))
-	checkers := plan(usersWith(review, workload.Operation{Path: "/reviews", ExpectBody: "good"}))
-
-	for name, want := range map[string]struct {
-		plan    Plan
-		healthy moment
-		seen    []telemetry.Snapshot
-		untaken int
-	}{
-		"dropped":               {plan(usersWith(review)), working, snapshotsOf(lasting(10, dropping), after), 200},
-		"dropped after a login": {writers, working, snapshotsOf(lasting(10, dropping), after), 100},
-		"dropped for a second":  {writers, working, snapshotsOf(lasting(1, dropping), lasting(12, working)), 10},
-		"refused":               {writers, working, snapshotsOf(lasting(10, moment{}), after), 0},
-		"queued":                {writers, working, snapshotsOf(lasting(10, moment{10, 0, 10}), after), 0},
-		"sent afterwards":       {writers, working, snapshotsOf(lasting(10, dropping), catchingUp), 0},
-		"never sent anywhere":   {writers, dropping, snapshotsOf(lasting(10, dropping)), 0},
-		"only reads":            {readers, working, snapshotsOf(lasting(10, dropping), after), 0},
-		"read back":             {checkers, working, snapshotsOf(lasting(10, dropping), after), 0},
-	} {
-		assert.Equal(t, want.untaken, want.plan.untaken(healthyTrial(want.healthy), want.seen), name)
-	}
-}
-
-func TestAPassSaysWhatBecameOfTheWrites(t *testing.T) {
-	p, control, own := plan(usersWith(review)), sideOf("main", figures{199, 0.002, 0}), sideOf("tree", well)
-	v := p.Judge(control, own)
-	require.Equal(t, expect.Holds, v.Passes)
-	require.Contains(t, v.Notes[0].Text, "Not checked: whether the writes (users) were stored")
-
-	own.Rounds[3].Untaken = 200
-	v = p.Judge(control, own)
-	require.Equal(t, []any{"could not tell: confirmed writes may be lost", expect.Unknown}, []any{wordsOf(v), v.Passes})
-	require.Contains(t, v.Notes[0].Text, "About 200 writes were confirmed")
 }

@@ -66,7 +66,6 @@ func (p Player) Play(ctx context.Context, s Side, isNew bool) (Round, error) {
 		return r, context.Cause(ctx)
 	}
 	if !r.isBroken() {
-		r.Untaken = p.awaitWrites(ctx, s.Healthy.Trial, r.Trial.Began)
 		r.afterwards = p.sampleOnce(ctx)
 	}
 	return r, context.Cause(ctx)
@@ -87,6 +86,7 @@ func (p Player) try(ctx context.Context, e format.Experiment, named experiment.T
 	if requests, known := period.Of(r.Trial.Seen, period.Workloads(""), window); known {
 		r.Slowest, _ = period.Percentile(requests.Waits(), slowestQuantile)
 	}
+	r.calls = callsIn(r.Trial)
 	return r, err
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
+	"github.com/ddsctl/ddsctl/scenarios/judge/recovery"
 	"github.com/ddsctl/ddsctl/scenarios/judge/work"
 )
 
@@ -36,10 +37,10 @@ var asUsual = impact.Limits{Share: 0.05, Delay: 100 * time.Millisecond}
 func (p Plan) patience() time.Duration { return max(minPatience, 2*experiment.Window(p.Experiment)) }
 
 // awaitRecovery reverts what is left of the failure, and waits until the side works as in its healthy trial.
-func (p Player) awaitRecovery(ctx context.Context, healthy experiment.Trial) (Recovery, error) {
+func (p Player) awaitRecovery(ctx context.Context, healthy experiment.Trial) (recovery.Result, error) {
 	watch := newRecoveryWatch(healthy, p.Seen.Now(), p.patience())
 	if err := experiment.Reset(ctx, p.Lab, p.Seen, p.Experiment); err != nil {
-		return Recovery{Seconds: p.patience().Seconds(), Broken: err.Error()}, context.Cause(ctx)
+		return recovery.Result{Seconds: p.patience().Seconds(), Broken: err.Error()}, context.Cause(ctx)
 	}
 
 	longest := startTimeout + 2*p.patience() + maxOpen
@@ -62,7 +63,7 @@ type recoveryWatch struct {
 	from    time.Time // of the period to look at next, or of the calm one
 	isCalm  bool
 	symptom string // of the last period that was not calm
-	result  Recovery
+	result  recovery.Result
 }
 
 func newRecoveryWatch(healthy experiment.Trial, healed time.Time, patience time.Duration) *recoveryWatch {
@@ -86,7 +87,7 @@ func (w *recoveryWatch) ends(seen []telemetry.Snapshot) bool {
 
 	unready := observe.Unready(now)
 	if w.isCalm && unready == "" {
-		w.result = Recovery{Seconds: w.from.Sub(w.healed).Seconds()}
+		w.result = recovery.Result{Seconds: w.from.Sub(w.healed).Seconds()}
 		return true
 	}
 
@@ -98,7 +99,9 @@ func (w *recoveryWatch) ends(seen []telemetry.Snapshot) bool {
 		return false
 	}
 
-	w.result = Recovery{deadline.Sub(w.healed).Seconds(), cmp.Or(unready, w.symptom, "requests do not end")}
+	w.result = recovery.Result{
+		Seconds: deadline.Sub(w.healed).Seconds(), Broken: cmp.Or(unready, w.symptom, "requests do not end"),
+	}
 	return true
 }
 

@@ -1,8 +1,9 @@
 // Package rounds compares a change with its control over several rounds of fault, healing and recovery.
 //
 // One outage is one sample, however many requests it hits. So package experiment compares single rounds, and this
-// package keeps the differences and the harms that exceed the spread between them. A worse round never improves the
-// Verdict, because it can only lose more of these comparisons.
+// package weighs these comparisons. A gain counts once it exceeds the spread between the rounds. A harm stands in the
+// way of a pass until the rounds have ruled it out. A worse round never improves the Verdict, because it can only lose
+// more of the comparisons.
 package rounds
 
 import (
@@ -10,12 +11,24 @@ import (
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/scenarios/judge/invariant"
+	"github.com/ddsctl/ddsctl/scenarios/judge/recovery"
+)
+
+// Goal is what a change should do in order to pass.
+type Goal string
+
+// The goals. A change that passes with Help also passes with NotHarm.
+const (
+	Help    Goal = "help"
+	NotHarm Goal = "not-harm"
 )
 
 // Plan is what both sides go through.
 type Plan struct {
 	// Experiment has the control and the change as its designs.
 	Experiment format.Experiment
+	// Should is the goal of the change. Default: Help.
+	Should Goal
 	// OwnFigure is true if the user has declared the experiment, so that its figure alone can be a gain. Otherwise, its
 	// figure is the failed requests, and the slowest responses and the recovery count as well.
 	OwnFigure bool
@@ -40,19 +53,10 @@ type Round struct {
 	Invariants []invariant.Reading
 	// Slowest is the number of seconds within which nine in ten requests have got any response, or have timed out.
 	Slowest  float64
-	Recovery Recovery
-	// Untaken is the number of writes that were confirmed, although nothing behind the service has taken them.
-	Untaken int
+	Recovery recovery.Result
 
+	calls              map[link]float64 // per request of a user
 	during, afterwards samples
-}
-
-// Recovery is how a side has come back after the fault was healed.
-type Recovery struct {
-	// Seconds is the time until it has worked as it does without the fault, or else how long it had for that.
-	Seconds float64
-	// Broken says what still did not work in the end. It is "" if the side has recovered.
-	Broken string
 }
 
 // requests returns how many requests were due in the round's window, and how many of them were not served.
@@ -83,4 +87,4 @@ func (s Side) count(has func(Round) bool) (n int) {
 	return n
 }
 
-func (r Round) isBroken() bool { return r.Recovery.Broken != "" }
+func (r Round) isBroken() bool { return r.Recovery.Never() }

@@ -14,7 +14,9 @@ const (
 
 	// maxChance is how often chance may explain a clear difference. It is low, because the rule is applied to several
 	// figures after every round. A side that wins every pair does not need it.
-	maxChance = 0.002
+	maxChance = 0.001
+	// maxOversight is how often one look at the rounds may rule out a large harm that is real.
+	maxOversight = 0.1
 	// minLead is the share of the pairs by which a side must lead for more rounds to be worth their time.
 	minLead = 0.4
 )
@@ -60,13 +62,27 @@ func findingOf(rounds, lead int) Finding {
 // clearLeads has the lowest lead that chance does not explain, for each number of rounds.
 var clearLeads = sync.OnceValue(func() (leads [Max + 1]int) {
 	for rounds := Min; rounds <= Max; rounds++ {
-		leads[rounds] = rounds*rounds - 2*toleratedLosses(rounds)
+		leads[rounds] = rounds*rounds - 2*toleratedLosses(rounds, maxChance)
 	}
 	return leads
 })
 
-// toleratedLosses returns how many pairs a side may lose, and still be clearly better.
-func toleratedLosses(rounds int) int {
+// rulesOut is a test of non-inferiority. If a change did a harm of some size, half of the pairs of rounds would show at
+// least that much. It reports whether clearly fewer do.
+func rulesOut(rounds int, shows func(control, own int) bool) bool {
+	pairs := 0
+	for control := range rounds {
+		for own := range rounds {
+			if shows(control, own) {
+				pairs++
+			}
+		}
+	}
+	return pairs <= toleratedLosses(rounds, maxOversight)
+}
+
+// toleratedLosses returns the number of lost pairs up to which one of two equal sides only gets with a small chance.
+func toleratedLosses(rounds int, small float64) int {
 	ways, total := orders(rounds), 0.0
 	for _, count := range ways {
 		total += count
@@ -75,7 +91,7 @@ func toleratedLosses(rounds int) int {
 	chance := 0.0
 	tooLikely := slices.IndexFunc(ways, func(count float64) bool {
 		chance += count / total
-		return chance > maxChance
+		return chance > small
 	})
 	return max(tooLikely-1, 0)
 }

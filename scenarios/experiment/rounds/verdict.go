@@ -12,57 +12,76 @@ import (
 // unhurtRounds is the number of rounds after which a fault that has hurt neither side is given up.
 const unhurtRounds = 3
 
+// tooVaried is the doubt if chance can explain a difference.
+const tooVaried = "the rounds vary too much"
+
 // Verdict is what the rounds say about a change. Every output derives from it.
 type Verdict struct {
 	// Verdict has the differences and the harms that are clear.
 	experiment.Verdict
 
 	Passes expect.Verdict
-	// Doubt is why Passes is unknown, in a few words.
+	// Doubt is why Passes is unknown, in a few words. If a change fails for lack of a gain, it is the harm that the
+	// rounds have not ruled out, or "".
 	Doubt string
 	// IsFinal is false if more rounds may change the verdict.
 	IsFinal bool
-	// IsUnhurt is true if the fault has hurt neither side.
+	// IsUnhurt is true if the change should help, and the fault has hurt neither side.
 	IsUnhurt bool
 
 	Rounds  int
 	Figures []Figure
 	Notes   []Note
+	// Deciding has the indexes of the rounds in which the change has done a grave harm.
+	Deciding []int
 }
 
 // Judge compares the rounds that both sides have played so far.
 func (p Plan) Judge(control, own Side) Verdict {
 	c := p.compare(control, own)
-	v := Verdict{Rounds: len(own.Rounds), Figures: c.figures, IsFinal: len(own.Rounds) >= Min}
+	v := Verdict{Rounds: len(own.Rounds), Figures: c.figures, Deciding: c.deciding(), Passes: expect.Unknown}
 	v.Verdict, _ = c.decide(onlyClear)
 	_, mayPass := c.decide(atBest)
 	_, mustPass := c.decide(atWorst)
-	isRuledOut := c.broken > 0 || v.Outcome == experiment.Harmed // whatever was not measured
-	doubts := p.doubts(control, own)
 
-	v.Passes = expect.Unknown
+	v.Notes = slices.Concat(p.invariantNotes(control, own), recoveryNotes(control, own, c.figure(Recovers)),
+		p.writeNotes(control, own), p.contentNotes(control, own))
+	doubt := firstDoubt(v.Notes)
+	isUnhurt := p.hurtsNeither(control, own) && c.isLevel()
+
+	isOpen := false
 	switch {
-	case p.hurtsNeither(control, own) && c.isLevel():
+	case isUnhurt && p.Should != NotHarm:
 		v.IsUnhurt, v.IsFinal = true, v.Rounds >= unhurtRounds
+		return v
 	case v.Rounds < Min:
-		v.Doubt = fmt.Sprintf("it takes %d rounds", Min)
-	case !mayPass && (isRuledOut || c.unmeasured == ""):
+		v.Doubt, isOpen = fmt.Sprintf("it takes %d rounds", Min), true
+	case !mayPass && v.Outcome == experiment.Harmed:
 		v.Passes = expect.Fails
 	case c.unmeasured != "":
 		v.Doubt = c.unmeasured
+	case !mayPass:
+		v.Passes, v.Doubt = expect.Fails, c.unclearHarm()
+		isOpen = v.Doubt != ""
 	case !mustPass:
-		v.Doubt, v.IsFinal = "the rounds vary too much", v.Rounds >= Max
-	case len(doubts) > 0:
-		v.Doubt = doubts[0].doubt
+		v.Doubt, isOpen = cmp.Or(c.unclearHarm(), tooVaried), true
+	case doubt.doubt != "":
+		v.Doubt, isOpen = doubt.doubt, doubt.isOpen
 	default:
 		v.Passes = expect.Holds
+		v.Notes = slices.Concat(c.excusedNotes(isUnhurt), v.Notes, p.unchecked(control, own))
 	}
 
-	v.Notes = slices.Concat(brokenNotes(control, own), doubts)
-	if v.Passes == expect.Holds {
-		v.Notes = append(v.Notes, p.unchecked(control, own)...)
-	}
+	v.IsFinal = !isOpen || v.Rounds >= Max
 	return v
+}
+
+// firstDoubt returns the first note that rules out a pass, or the zero value.
+func firstDoubt(notes []Note) Note {
+	if at := slices.IndexFunc(notes, func(n Note) bool { return n.doubt != "" }); at >= 0 {
+		return notes[at]
+	}
+	return Note{}
 }
 
 // Words returns the verdict in a few words, and what it rests on if the figures do not show that.
@@ -72,6 +91,10 @@ func (v Verdict) Words() (words, detail string) {
 		return "not compared", ""
 	case v.Passes == expect.Unknown:
 		return "could not tell", v.Doubt
+	case v.Doubt != "":
+		return "perhaps worse", v.Doubt
+	case v.Passes == expect.Holds && v.Outcome == experiment.Unchanged:
+		return "no harm", ""
 	}
 	return v.Verdict.Words()
 }
@@ -89,7 +112,7 @@ func (r reading) change(f Figure) experiment.Change {
 	switch {
 	case f.Finding >= r.gain:
 		return experiment.Better
-	case f.Finding <= r.loss:
+	case f.Finding == ClearlyWorse, f.MayHarm && r.loss == PerhapsWorse:
 		return experiment.Worse
 	case f.Slight == ClearlyBetter:
 		return experiment.SlightlyBetter
@@ -106,14 +129,12 @@ type comparison struct {
 	figures    []Figure
 	harms      []rankedHarm
 	unmeasured string // why a round lacks something that the experiment needs
-	// broken is the number of rounds in which the change has not recovered.
-	broken, rounds int
 	// controlRefuses is true if the control's slowest responses are errors.
 	controlRefuses bool
 }
 
 func (p Plan) compare(control, own Side) comparison {
-	c := comparison{Plan: p, harms: p.rankHarms(control, own), rounds: len(own.Rounds)}
+	c := comparison{Plan: p, harms: p.rankHarms(control, own)}
 	for _, m := range p.metrics() {
 		c.figures = append(c.figures, m.figure(control, own))
 	}
@@ -121,8 +142,8 @@ func (p Plan) compare(control, own Side) comparison {
 		c.unmeasured = cmp.Or(c.unmeasured, experiment.Weigh(p.Experiment, control.Rounds[i].Trial, r.Trial).Why)
 	}
 
-	c.broken = own.count(Round.isBroken)
-	c.controlRefuses = 2*control.count(func(r Round) bool { return r.failedShare() > slowestQuantile }) > c.rounds
+	refusing := control.count(func(r Round) bool { return r.failedShare() > slowestQuantile })
+	c.controlRefuses = 2*refusing > len(control.Rounds)
 	return c
 }
 
@@ -140,12 +161,60 @@ func (c comparison) isLevel() bool {
 	return !slices.ContainsFunc(c.figures, differs) && !slices.ContainsFunc(c.harms, counts)
 }
 
+// deciding returns the rounds with a grave harm.
+func (c comparison) deciding() (rounds []int) {
+	for _, h := range c.harms {
+		if h.Grave {
+			rounds = append(rounds, h.rounds...)
+		}
+	}
+
+	slices.Sort(rounds)
+	return slices.Compact(rounds)
+}
+
+// unclearHarm describes a harm that the rounds have neither shown nor ruled out, or returns "".
+func (c comparison) unclearHarm() string {
+	if at := slices.IndexFunc(c.harms, func(h rankedHarm) bool { return h.finding == PerhapsWorse }); at >= 0 {
+		return c.harms[at].Text
+	}
+
+	for _, f := range c.figures {
+		leftToGuardrails := c.OwnFigure && (f.Key == Failed || f.Key == Slowest)
+		if f.MayHarm && f.Finding != ClearlyWorse && !leftToGuardrails {
+			return fmt.Sprintf(`%s to rule out harm in "%s"`, tooVaried, f.Name)
+		}
+	}
+	return ""
+}
+
+// excusedNotes reports what a pass has put up with.
+func (c comparison) excusedNotes(isUnhurt bool) (notes []Note) {
+	if isUnhurt {
+		notes = append(notes, Note{Text: "The fault has hurt neither side. If you expected it to, check that these " +
+			"requests depend on what it hits."})
+	}
+
+	for _, h := range c.harms {
+		if h.gravity == severe && h.rounds != nil {
+			notes = append(notes, Note{
+				Text: fmt.Sprintf("With the change, %s. The control has had a similar round.", h.Text),
+			})
+		}
+	}
+	return notes
+}
+
 // decide returns the verdict for a reading, and whether the change passes with it.
 func (c comparison) decide(r reading) (v experiment.Verdict, passes bool) {
 	for _, h := range c.harms {
-		if h.finding <= r.loss {
+		isListed := slices.ContainsFunc(v.Harms, func(graver experiment.Harm) bool { return graver.Kind == h.Kind })
+		if h.finding <= r.loss && !isListed {
 			v.Harms = append(v.Harms, h.Harm)
 		}
+	}
+	if r.change(c.figure(Recovers)) == experiment.Worse {
+		v.Harms = append(v.Harms, experiment.Harm{Text: "the recovery takes longer"})
 	}
 
 	var mayPay bool
@@ -157,15 +226,17 @@ func (c comparison) decide(r reading) (v experiment.Verdict, passes bool) {
 		v.Gain, harms, mayPay = c.standardFigures(r)
 		v.Harms = append(v.Harms, harms...)
 	}
-	v.Harms = append(c.harmsToRecovery(r, v.Gain), v.Harms...)
 
 	v = experiment.Decide(v)
-	isWorthIt := v.Outcome == experiment.Improved || (v.Outcome == experiment.TradeOff && mayPay)
-	return v, v.Gain == experiment.Better && isWorthIt && c.broken == 0
+	isHarmless := v.Outcome == experiment.Improved || v.Outcome == experiment.Unchanged
+	if v.Gain == experiment.Better {
+		return v, isHarmless || (v.Outcome == experiment.TradeOff && mayPay)
+	}
+	return v, isHarmless && c.Should == NotHarm
 }
 
-// standardFigures returns the best change among the three figures, and the harms in the first two. mayPay is true if
-// more users are served, which is worth a price.
+// standardFigures returns the best change among the figures, and the harms to failures and response times. mayPay is
+// true if more users are served or the data is safer, which is worth a price.
 func (c comparison) standardFigures(r reading) (gain experiment.Change, harms []experiment.Harm, mayPay bool) {
 	failed, slow, back := r.change(c.figure(Failed)), r.change(c.figure(Slowest)), r.change(c.figure(Recovers))
 	if failed == experiment.Better && c.controlRefuses { // a response may take longer than an error did
@@ -178,34 +249,18 @@ func (c comparison) standardFigures(r reading) (gain experiment.Change, harms []
 	if slow == experiment.Worse {
 		harms = append(harms, experiment.Harm{Text: "the slowest responses take " + c.figure(Slowest).Own.Median.Text})
 	}
-	return max(failed, slow, back, experiment.Same), harms, failed == experiment.Better || back == experiment.Better
-}
 
-// harmsToRecovery is only grave if the control recovers. If both sides stay broken, the change is no worse.
-func (c comparison) harmsToRecovery(r reading, gain experiment.Change) []experiment.Harm {
-	back := c.figure(Recovers)
-	isWorse := r.change(back) == experiment.Worse
-
-	switch {
-	case c.broken > 0 && (isWorse || gain == experiment.Better):
-		text := fmt.Sprintf("it stays broken in %d of %d rounds", c.broken, c.rounds)
-		return []experiment.Harm{{Text: text, Grave: isWorse}}
-	case isWorse:
-		return []experiment.Harm{{Text: "the recovery takes " + back.Own.Median.Text}}
-	}
-	return nil
+	essential := max(failed, back, r.change(c.figure(Breaks)))
+	return max(essential, slow, experiment.Same), harms, essential == experiment.Better
 }
 
 // hurtsNeither reports whether both sides have worked in every round as they do without the fault.
 func (p Plan) hurtsNeither(control, own Side) bool {
-	hurts := func(s Side) bool {
-		return s.count(func(r Round) bool { return p.hurts(s.Healthy, r) }) > 0
-	}
-	return len(p.Experiment.Steps) > 0 && !hurts(control) && !hurts(own)
+	return len(p.Experiment.Steps) > 0 && control.count(p.hurts) == 0 && own.count(p.hurts) == 0
 }
 
-func (p Plan) hurts(healthy, r Round) bool {
-	isWorse := func(m metric) bool { return m.change(healthy, r) < experiment.Same }
-	return slices.ContainsFunc(p.metrics(), isWorse) || r.Untaken > 0 ||
-		len(experiment.HarmsOf(p.Experiment, healthy.Trial, r.Trial)) > 0
+func (p Plan) hurts(r Round) bool {
+	isWorse := func(m metric) bool { return m.change(*r.Healthy, r) < experiment.Same }
+	return slices.ContainsFunc(p.metrics(), isWorse) ||
+		len(experiment.HarmsOf(p.Experiment, r.Healthy.Trial, r.Trial)) > 0
 }
