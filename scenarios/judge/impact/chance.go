@@ -14,10 +14,17 @@ const (
 // before. It sums up the tail of the beta-binomial distribution, which is also right for a handful of requests.
 func moreOften(count, total, usual, usualTotal, prior float64) bool {
 	bad, good := usual+prior, usualTotal-usual+1
-	chance := 0.0
+	chance, previous := 0.0, 0.0
 	for k := count; k <= total && chance < maxChance; k++ {
 		ways := -math.Log(total+1) - logBeta(k+1, total-k+1)
-		chance += math.Exp(ways + logBeta(k+bad, total-k+good) - logBeta(bad, good))
+		term := math.Exp(ways + logBeta(k+bad, total-k+good) - logBeta(bad, good))
+		chance += term
+
+		// The distribution has one peak, so after it no further term is larger than this one.
+		if term < previous && chance+term*(total-k) < maxChance {
+			return true
+		}
+		previous = term
 	}
 	return chance < maxChance
 }
