@@ -10,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
+	"github.com/ddsctl/ddsctl/scenarios/judge/recovery"
 )
 
 // Change is a difference between two results for the same fault. Its Trial has the kind "none" if it is about the lab
@@ -38,11 +39,11 @@ type Comparison struct {
 
 // Limits for reporting a change. Smaller differences happen by chance, too.
 const (
-	minChange      = 0.05 // between two shares of failed requests
-	minSlower      = 0.05 // seconds between two medians, in addition to slowFactor
-	minLongerWait  = 5    // seconds by which a recovery takes longer, in addition to recoveryFactor
-	recoveryFactor = 2
+	minChange = 0.05 // between two shares of failed requests
+	minSlower = 0.05 // seconds between two medians, in addition to slowFactor
 )
+
+var longerRecovery = recovery.Limits{Factor: 2, Seconds: 5}
 
 // noFault stands for the healthy lab in a comparison.
 const noFault = "none"
@@ -194,16 +195,19 @@ func effectChanges(first, second Result, before, after Outcome) []Change {
 
 func recoveryChanges(before, after Outcome) []Change {
 	c := Change{Trial: after.Trial, About: "recovery", Was: before.recoveryWords(), Now: after.recoveryWords()}
-	short, long := min(before.Recovery, after.Recovery), max(before.Recovery, after.Recovery)
-	switch {
-	case before.broken() != after.broken():
-		c.Worse = after.broken()
-	case !after.broken() && long > recoveryFactor*short && long > short+minLongerWait:
-		c.Worse = after.Recovery > before.Recovery
-	default:
+	was, now := before.recovery(), after.recovery()
+	if c.Worse = longerRecovery.Longer(now, was); !c.Worse && !longerRecovery.Longer(was, now) {
 		return nil
 	}
 	return []Change{c}
+}
+
+func (o Outcome) recovery() recovery.Result {
+	r := recovery.Result{Seconds: o.Recovery}
+	if o.broken() {
+		r.Broken = o.recoveryWords()
+	}
+	return r
 }
 
 func (o Outcome) recoveryWords() string {

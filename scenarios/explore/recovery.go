@@ -9,6 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
+	"github.com/ddsctl/ddsctl/scenarios/judge/recovery"
 )
 
 // awaitSteady waits until two Snapshots in a row after from are undisturbed. It returns the time until the first of
@@ -30,19 +31,19 @@ func (e *explorer) awaitSteady(
 // recovery waits until all workloads and nodes are as healthy as at rest, and returns how long that took. It then waits until
 // the links are in use again: a proxy may avoid a node for a while, and the next fault would hit the only other one.
 func (e *explorer) recovery(ctx context.Context, from time.Time, links []link) (took time.Duration, recovered bool, err error) {
-	took, recovered, err = e.awaitSteady(ctx, from, func(s telemetry.Snapshot) string {
-		switch {
-		case len(e.down(s)) > 0:
-			return "a node is down"
-		case !e.served(ctx, reportedSince(s, from), s.Time, false):
-			return "users still notice the fault"
-		}
-		return ""
+	down := func(s telemetry.Snapshot) string { return joined(damageWords(e.down(s))) }
+	// The goal leaves out the calls, because aftermath follows each link, and reports which node has fallen silent.
+	result, err := recovery.Await(ctx, e.watcher, from, recovery.Goal{
+		Users: e.baseline, Unready: down, Within: e.options.Recovery,
 	})
-	deadline, half := from.Add(e.options.Recovery), from.Add(e.options.Recovery/2)
-	if err == nil && !recovered && len(e.down(e.watcher.Last())) == 0 && e.served(ctx, half, deadline, true) {
-		took, recovered = e.options.Recovery/2, true // with few requests, single Snapshots differ by chance
+	took, recovered = time.Duration(result.Seconds*float64(time.Second)), !result.Never()
+	if err == nil && recovered { // a saved scenario expects the nodes to be ready in this time, too
+		var ready time.Duration
+		ready, _, err = e.awaitSteady(ctx, from, down)
+		took = max(took, ready)
 	}
+
+	deadline := from.Add(e.options.Recovery)
 	if err == nil && recovered && !e.resumed(links, from) {
 		err = e.watcher.Await(ctx, from, deadline, func(telemetry.Snapshot) bool { return e.resumed(links, from) })
 	}
@@ -53,24 +54,12 @@ func (e *explorer) recovery(ctx context.Context, from time.Time, links []link) (
 	return took, recovered, err
 }
 
-// reportedSince returns the start of the period that the traffic in a Snapshot describes, or from if that is later.
-func reportedSince(s telemetry.Snapshot, from time.Time) time.Time {
-	since := s.Time
-	for _, t := range s.Traffic {
-		if t.Since.Before(since) {
-			since = t.Since
-		}
-	}
-	return slices.MaxFunc([]time.Time{since, from}, time.Time.Compare)
-}
-
-// served reports whether all workloads are as healthy as at rest in a period. If it is lenient, it accepts harm that
-// chance explains.
-func (e *explorer) served(ctx context.Context, from, to time.Time, lenient bool) bool {
+// served reports whether all workloads are as healthy as at rest in a period, as far as chance allows.
+func (e *explorer) served(ctx context.Context, from, to time.Time) bool {
 	period, err := e.watcher.Settled(ctx, from, to)
 	return err == nil && !slices.ContainsFunc(e.baseline, func(usual impact.Figures) bool {
 		now, certain := e.compare(usual, period)
-		return now.Requests == 0 || now.Level != None && (certain || !lenient)
+		return now.Requests == 0 || (now.Level != None && certain)
 	})
 }
 
@@ -92,7 +81,7 @@ func (e *explorer) aftermath(ctx context.Context, o *Outcome, begin, healed time
 		half := healed.Add(e.options.Recovery / 2) // by then, programs have connected again if they do at all
 		late := e.watcher.Since(half)
 		after := used(late)
-		harmed := !recovered && !e.served(ctx, half, healed.Add(e.options.Recovery), true)
+		harmed := !recovered && !e.served(ctx, half, healed.Add(e.options.Recovery))
 		if harmed {
 			o.Storm = storm(e.sent, sent(e.watcher.Since(healed)))
 			o.Causes = append(o.Causes, e.causes(late, true)...)

@@ -116,7 +116,7 @@ func Run(ctx context.Context, lab Lab, s *script.Scenario, options Options) (rec
 	})
 	if p.record.Error == "" { // before Undo, which ends the scenario's traffic
 		p.note(steps.HealOwn(ctx))
-		p.record.Unrecovered = unrecovered(ctx, seen, start)
+		p.record.Unrecovered = unrecovered(ctx, seen, start.Time)
 	}
 	p.note(steps.Undo(ctx))
 	p.record.Histories = histories.wait(ctx, p.record.Faults)

@@ -2,56 +2,38 @@ package play
 
 import (
 	"context"
-	"errors"
 	"fmt"
+	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
+	"github.com/ddsctl/ddsctl/scenarios/judge/recovery"
 )
 
 const (
 	// recoveryTimeout is how long a lab has to recover once the faults of a run are healed.
 	recoveryTimeout = 10 * time.Second
-	// failureSlack is the share of the requests that may fail beyond that at the start.
-	failureSlack = 0.1
+	// usualPeriod is the time before a run that shows how the healthy lab works.
+	usualPeriod = 2 * time.Second
 )
 
-// unrecovered waits until a lab works as it did at the start of the run. It returns what is still wrong, or "".
-func unrecovered(ctx context.Context, seen *observe.Buffer, start telemetry.Snapshot) string {
-	why := damage(start, seen.Last())
-	if why == "" {
+// unrecovered waits until a lab works as it did before the start of a run. It returns what is still wrong, or "".
+func unrecovered(ctx context.Context, seen *observe.Buffer, start time.Time) string {
+	// The run may have changed the load, so latencies and the calls behind the service can rightly differ.
+	goal := recovery.Goal{Within: recoveryTimeout}
+	for _, usual := range impact.Measure(seen.Period(start.Add(-usualPeriod), start)) {
+		isSending := func(t telemetry.Traffic) bool { return t.Workload == usual.Workload && t.Asked+t.Achieved > 0 }
+		if slices.ContainsFunc(seen.Last().Traffic, isSending) {
+			usual.P50, usual.P99 = 0, 0
+			goal.Users = append(goal.Users, usual)
+		}
+	}
+
+	result, err := recovery.Await(ctx, seen, seen.Now(), goal)
+	if err != nil || !result.Never() {
 		return ""
 	}
-
-	err := seen.Await(ctx, seen.Now(), seen.Now().Add(recoveryTimeout), func(s telemetry.Snapshot) bool {
-		why = damage(start, s)
-		return why == ""
-	})
-	if !errors.Is(err, observe.ErrTimeout) {
-		return ""
-	}
-	return fmt.Sprintf("the system has not recovered %s after the end of the run: %s", recoveryTimeout, why)
-}
-
-// damage describes how a Snapshot is worse than the one at the start, or returns "".
-func damage(start, now telemetry.Snapshot) string {
-	if share := failing(now); share > failing(start)+failureSlack {
-		return numfmt.Percent(share) + " of the requests fail"
-	}
-	return observe.Unready(now)
-}
-
-// failing returns the share of the requests that fail.
-func failing(s telemetry.Snapshot) float64 {
-	var ended, failed float64
-	for _, t := range s.Traffic {
-		ended, failed = ended+t.Achieved, failed+t.Achieved-t.Succeeded
-	}
-
-	if ended == 0 {
-		return 0
-	}
-	return failed / ended
+	return fmt.Sprintf("the system has not recovered %s after the end of the run: %s", recoveryTimeout, result.Broken)
 }

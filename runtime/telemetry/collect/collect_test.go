@@ -204,6 +204,22 @@ func TestANodeThatAppearsIsWatchedAndOneThatGoesIsNot(t *testing.T) {
 		})
 }
 
+func TestTheWireLearnsOfANodeAgainThatHasRestartedBetweenTwoReadings(t *testing.T) {
+	story(t, nil,
+		func(_ *testing.T, l *lab, _ telemetry.Snapshot) {
+			l.mu.Lock()
+			l.told = append(l.told, wire.Topology{}) // by another process, while the node was down
+			l.mu.Unlock()
+			for _, action := range []string{"die", "start"} {
+				l.events <- engine.Event{Time: time.Now(), Kind: engine.KindContainer, Action: action, ID: "redis"}
+			}
+		},
+		func(t *testing.T, l *lab, _ telemetry.Snapshot) {
+			told, _ := l.heard()
+			require.NotEmpty(t, told[len(told)-1].Nodes["redis"], "its calls would never be read again")
+		})
+}
+
 func TestWhatIsKnownOfANodeDoesNotFlickerWhenAnotherComesOrGoes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := newLab(t)

@@ -92,6 +92,9 @@ func (c *collector) take(event engine.Event) bool {
 		if event.Kind == engine.KindContainer && (event.Action == "update" || event.Action == "start") {
 			delete(c.latest.limits, event.ID)
 		}
+		if event.Kind == engine.KindContainer && event.Action == "start" {
+			c.latest.starts++
+		}
 		if event.Action == "die" || event.Action == "start" {
 			delete(c.latest.passed, event.ID)
 		}

@@ -37,6 +37,7 @@ type latest struct {
 	state   engine.State
 	changed chan struct{} // closed and replaced when the state changes
 	events  []engine.Event
+	starts  int // see startCount
 
 	counters   *wire.Counters
 	countersAt time.Time
@@ -85,6 +86,13 @@ func (l *latest) current() (engine.State, <-chan struct{}) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.state, l.changed
+}
+
+// startCount returns how many starts of containers the engine has reported.
+func (l *latest) startCount() int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.starts
 }
 
 func (l *latest) setState(state engine.State) {

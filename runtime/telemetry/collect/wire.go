@@ -88,8 +88,13 @@ func (c *collector) wire(ctx context.Context, state engine.State) error {
 }
 
 // keepConfigured sends every change of the topology to the helper until another helper replaces it.
+//
+// It also sends the same topology again after a container has started. A quick restart can fall between two readings of
+// the state, while another process has told the helper that the node has no address.
 func (c *collector) keepConfigured(ctx context.Context, client *wire.Client, told wire.Topology, id string) error {
+	toldStarts := 0
 	for {
+		starts := c.latest.startCount()
 		state, changed := c.latest.current()
 		container, err := helper.Find(state, engine.HelperWire)
 		switch {
@@ -98,11 +103,12 @@ func (c *collector) keepConfigured(ctx context.Context, client *wire.Client, tol
 		case container.ID != id:
 			return fmt.Errorf("replaced by another wire helper")
 		}
-		if topology := helper.Topology(c.options.About.Project, state); !reflect.DeepEqual(topology, told) {
+		topology := helper.Topology(c.options.About.Project, state)
+		if starts != toldStarts || !reflect.DeepEqual(topology, told) {
 			if err := client.Configure(ctx, topology); err != nil {
 				return err
 			}
-			told = topology
+			told, toldStarts = topology, starts
 		}
 		select {
 		case <-ctx.Done():

@@ -47,7 +47,7 @@ func (r Result) Advice() string {
 		return ""
 	}
 	return fmt.Sprintf("If the system may do without %[1]s, as with a cache, declare that in lab.yaml: "+
-		"`nodes: {%[1]s: {role: optional}}`.", r.Unused)
+		"`services: {%[1]s: {role: optional}}`.", r.Unused)
 }
 
 // Limits are the smallest difference between two times that counts. A difference must exceed both.

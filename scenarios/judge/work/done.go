@@ -1,7 +1,6 @@
 package work
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -34,7 +33,7 @@ func Summarize(snapshots []telemetry.Snapshot) (all []Done) {
 	for _, s := range snapshots {
 		for _, n := range s.Nodes {
 			p := poolOf(n)
-			services[p] = append(services[p], cmp.Or(n.Service, n.Name))
+			services[p] = append(services[p], serviceOf(n))
 
 			affects := func(f telemetry.Fault) bool { return slices.Contains(f.Nodes, n.Name) }
 			isOutside := n.Role == roleOptional || n.Role == roleClient

@@ -28,10 +28,6 @@ func (s Stall) Involves(node string) bool { return node == s.Node || slices.Cont
 // fetches its own work has no such links, and is never stalled.
 func Stalled(snapshots []telemetry.Snapshot, name string) (Stall, bool) {
 	stall := Stall{Node: name}
-	type end struct {
-		from, to string
-		port     uint16
-	}
 	packets := map[end]uint64{} // at first sight
 	for _, s := range snapshots {
 		nodes := nodesOf(s)

@@ -1,8 +1,8 @@
 // Package work decides whether a lab does its work, by the requests on the links between its nodes. Seeing no failure
 // is no pass: a service that hides its errors, or does nothing, has none either.
 //
-// Compare takes the healthy lab as the control, and Lacks another design under the same failure. Stalled is for a check
-// that has only the lab as it is now.
+// Compare, Failing and Unanswered take the healthy lab as the control, and Lacks another design under the same failure.
+// Stalled is for a check that has only the lab as it is now.
 package work
 
 import (
@@ -33,6 +33,8 @@ const (
 	minPerRequest = 0.7
 	// minCalls is the number of usual calls from which their absence is no chance.
 	minCalls = 5
+	// minPolls is the same for the regular calls of a worker, which may come in batches.
+	minPolls = 4
 )
 
 // pool identifies nodes that can do each other's work, such as the shards of a store.
@@ -60,14 +62,17 @@ type calls struct {
 	cached            bool     // the caller is a cache
 	succeeded, failed float64
 	refused           float64 // the failed ones whose node was not running
+	answered          []int   // the indexes of the Snapshots in which one has succeeded
 }
 
 func (c calls) name() string { return strings.Join(c.services, ", ") }
 
 // period is the work of a lab during some Snapshots.
 type period struct {
-	calls map[dependency]calls
-	users float64 // the requests of the users to the pool that gets most of them
+	length int // the number of Snapshots
+	calls  map[dependency]calls
+	called map[string]bool // the services that have answered other nodes
+	users  float64         // the requests of the users to the pool that gets most of them
 }
 
 func nodesOf(s telemetry.Snapshot) map[string]telemetry.Node {
@@ -78,31 +83,65 @@ func nodesOf(s telemetry.Snapshot) map[string]telemetry.Node {
 	return nodes
 }
 
+func serviceOf(n telemetry.Node) string { return cmp.Or(n.Service, n.Name) }
+
 func periodOf(snapshots []telemetry.Snapshot) period {
-	p := period{calls: map[dependency]calls{}}
-	users := map[pool]float64{}
-	for _, s := range snapshots {
+	p := period{length: len(snapshots), calls: map[dependency]calls{}, called: map[string]bool{}}
+	users, replies := map[pool]float64{}, replyPackets{}
+	for i, s := range snapshots {
 		nodes := nodesOf(s)
 		for _, l := range s.Links {
 			from, inside := nodes[l.From]
 			to, known := nodes[l.To]
-			if !inside || !known || l.Requests == nil {
+			latest, isAnswered := replies.read(l)
+			if !inside || !known || (l.Requests == nil && !isAnswered) {
 				continue
 			}
+
+			p.called[serviceOf(to)] = p.called[serviceOf(to)] || isAnswered
 			if from.Role == roleClient {
-				users[poolOf(to)] += float64(l.Requests.Latest.Ended)
+				users[poolOf(to)] += float64(latest.Ended)
 				p.users = max(p.users, users[poolOf(to)])
 				continue
 			}
-			d := dependency{cmp.Or(from.Service, from.Name), poolOf(to)}
-			p.calls[d] = p.calls[d].plus(from, to, l.Requests.Latest)
+
+			d := dependency{serviceOf(from), poolOf(to)}
+			c := p.calls[d].plus(from, to, latest)
+			if isAnswered && !slices.Contains(c.answered, i) {
+				c.answered = append(c.answered, i)
+			}
+			p.calls[d] = c
 		}
 	}
 	return p
 }
 
+// end identifies a link.
+type end struct {
+	from, to string
+	port     uint16
+}
+
+// replyPackets contains the number of packets that have come back on each link so far.
+type replyPackets map[end]uint64
+
+// read takes a link of the next Snapshot. It returns its latest requests, and whether one was answered. If they are not
+// counted, as in the first seconds of an encrypted connection, packets that come back stand for an answer.
+func (r replyPackets) read(l telemetry.Link) (latest telemetry.Counts, isAnswered bool) {
+	link := end{l.From, l.To, l.Port}
+	before, known := r[link]
+	if l.Observed {
+		r[link] = l.Backward.Packets
+	}
+
+	if l.Requests == nil {
+		return telemetry.Counts{}, known && l.Protocol == "tcp" && l.Backward.Packets > before
+	}
+	return l.Requests.Latest, l.Requests.Latest.Ended > l.Requests.Latest.Failed
+}
+
 func (c calls) plus(from, to telemetry.Node, n telemetry.Counts) calls {
-	if service := cmp.Or(to.Service, to.Name); !slices.Contains(c.services, service) {
+	if service := serviceOf(to); !slices.Contains(c.services, service) {
 		c.services = append(c.services, service)
 	}
 	_, hits := from.Stats["hit_rate"]
@@ -126,29 +165,86 @@ func (c calls) failures() (share, total float64) {
 	return failed / max(total, 1), total
 }
 
+// Lack is work that is not done. The zero value means that all of it is.
+type Lack struct {
+	Text string
+	// Service is the one that does not get the work, or fails it.
+	Service string
+}
+
 // Compare returns how the work behind the users' responses is worse now than in the healthy lab, or "" if it is not.
 // It is worse if the calls of a service to a dependency fail clearly more often, or if each request of the users needed
 // such a call, and none succeeds any more. The work may move to other nodes of the same kind.
 func Compare(healthy, now []telemetry.Snapshot) string {
 	was, is := periodOf(healthy), periodOf(now)
-	byName := func(a, b dependency) int {
-		return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(was.calls[a].name(), was.calls[b].name()))
-	}
-	for _, d := range slices.SortedFunc(maps.Keys(was.calls), byName) {
-		usual, seen := was.calls[d], is.calls[d]
-		if d.to.role == roleOptional || usual.succeeded == 0 || is.replaces(d, was) {
-			continue
-		}
-		if failsMore(seen, usual) {
+	return cmp.Or(is.failing(was), is.unanswered(was, was.servesUsers)).Text
+}
+
+// Failing returns a dependency whose calls fail clearly more often now than in the healthy lab.
+func Failing(healthy, now []telemetry.Snapshot) Lack { return periodOf(now).failing(periodOf(healthy)) }
+
+// Unanswered returns a dependency that the healthy lab has used all the time, but that has not answered a single call
+// now. That includes the polls of a worker, so a Lack only shows a failure if now is longer than the healthy period.
+func Unanswered(healthy, now []telemetry.Snapshot) Lack {
+	was := periodOf(healthy)
+	return periodOf(now).unanswered(was, func(d dependency) bool {
+		return was.servesUsers(d) || (was.isPolled(d) && !hasCompleted(now, d.from))
+	})
+}
+
+func (p period) failing(healthy period) Lack {
+	for _, d := range p.expected(healthy) {
+		usual, seen := healthy.calls[d], p.calls[d]
+		if usual.succeeded > 0 && failsMore(seen, usual) {
 			share, _ := seen.failures()
-			return fmt.Sprintf("%s of the requests from %s to %s fail", numfmt.Percent(share), d.from, seen.name())
-		}
-		needed := !usual.cached && usual.succeeded >= max(minCalls, minPerRequest*was.users)
-		if needed && seen.succeeded == 0 {
-			return fmt.Sprintf("%s no longer gets answers from %s", d.from, usual.name())
+			text := fmt.Sprintf("%s of the requests from %s to %s fail", numfmt.Percent(share), d.from, seen.name())
+			return Lack{text, seen.services[0]}
 		}
 	}
-	return ""
+	return Lack{}
+}
+
+func (p period) unanswered(healthy period, isNeeded func(dependency) bool) Lack {
+	for _, d := range p.expected(healthy) {
+		if usual := healthy.calls[d]; !usual.cached && isNeeded(d) && len(p.calls[d].answered) == 0 {
+			return Lack{fmt.Sprintf("%s no longer gets answers from %s", d.from, usual.name()), usual.services[0]}
+		}
+	}
+	return Lack{}
+}
+
+// expected returns the dependencies of the healthy lab that are neither optional nor replaced in p, by name.
+func (p period) expected(healthy period) []dependency {
+	byName := func(a, b dependency) int {
+		return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(healthy.calls[a].name(), healthy.calls[b].name()))
+	}
+	return slices.DeleteFunc(slices.SortedFunc(maps.Keys(healthy.calls), byName), func(d dependency) bool {
+		return d.to.role == roleOptional || p.replaces(d, healthy)
+	})
+}
+
+// servesUsers reports whether each request of the users needs a call of a dependency.
+func (p period) servesUsers(d dependency) bool {
+	return p.calls[d].succeeded >= max(minCalls, minPerRequest*p.users)
+}
+
+// isPolled reports whether a service that nothing calls has used a dependency throughout the period. The calls of other
+// services may rightly end, as they do if a cache becomes warm.
+func (p period) isPolled(d dependency) bool {
+	const parts = 3
+	answered := p.calls[d].answered
+	var used [parts]bool
+	for _, i := range answered {
+		used[i*parts/p.length] = true
+	}
+	return !p.called[d.from] && len(answered) >= minPolls && !slices.Contains(used[:], false)
+}
+
+// hasCompleted reports whether a service has ended its job in some Snapshots.
+func hasCompleted(snapshots []telemetry.Snapshot, service string) bool {
+	return len(snapshots) > 0 && slices.ContainsFunc(snapshots[len(snapshots)-1].Nodes, func(n telemetry.Node) bool {
+		return serviceOf(n) == service && n.Health == telemetry.HealthCompleted
+	})
 }
 
 func failsMore(now, usual calls) bool {
