@@ -17,10 +17,11 @@ import (
 const domain = "@example.org"
 
 var classRows = []row{
-	{name: "class roster --import", usual: 300, unit: "students", once: true, prepare: func(in *input) (command, error) {
-		c := command{args: words("class roster --import students.csv --class Term"), shows: "students"}
-		return c, in.studentList()
-	}},
+	{name: "class roster --import", usual: 300, unit: "students", once: true,
+		prepare: func(in *input) (command, error) {
+			c := command{args: words("class roster --import students.csv --class Term"), shows: "students"}
+			return c, in.studentList()
+		}},
 	{name: "class import", usual: 300, unit: "students", once: true, prepare: func(in *input) (command, error) {
 		return command{args: words("class import uploads"), shows: "imported"}, in.uploads(in.size)
 	}},

@@ -8,13 +8,17 @@ import (
 // pairKind is the kind of the trials in which two nodes are killed at the same time.
 const pairKind = "pair"
 
+// IsPair reports whether the trial kills two nodes. The number of such trials grows with the square of the nodes.
+func (t Trial) IsPair() bool { return t.Kind == pairKind }
+
 // and separates the two nodes of a pair in a target.
 const and = " and "
 
 // pairs returns the trials in which two nodes are killed: first two with the same place, which could replace each other,
 // and then those with different places.
 func pairs(groups [][]string) []Trial {
-	var same, different []Trial
+	var same []Trial
+	different := make([]Trial, 0, len(groups)*(len(groups)-1)/2)
 	pair := func(a, b string) Trial {
 		return Trial{Kind: pairKind, Target: a + and + b, Fault: []string{"kill", a, b}}
 	}

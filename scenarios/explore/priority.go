@@ -68,11 +68,23 @@ func prioritize(trials []Trial, snapshots []telemetry.Snapshot, checked ...strin
 		}
 		return idle
 	}
-	kindRank := func(t Trial) int {
-		return slices.IndexFunc(trials, func(other Trial) bool { return other.Kind == t.Kind })
+
+	type rank struct{ index, class, kind int }
+	ranks, kindRanks := make([]rank, len(trials)), map[string]int{}
+	for i, t := range trials {
+		if _, known := kindRanks[t.Kind]; !known {
+			kindRanks[t.Kind] = i
+		}
+		ranks[i] = rank{index: i, class: class(t), kind: kindRanks[t.Kind]}
 	}
-	return slices.SortedStableFunc(slices.Values(trials), func(x, y Trial) int {
-		late := cmp.Compare(max(class(x), reading), max(class(y), reading))
-		return cmp.Or(late, cmp.Compare(kindRank(x), kindRank(y)), cmp.Compare(class(x), class(y)))
+	slices.SortFunc(ranks, func(x, y rank) int {
+		late := cmp.Compare(max(x.class, reading), max(y.class, reading))
+		return cmp.Or(late, cmp.Compare(x.kind, y.kind), cmp.Compare(x.class, y.class), cmp.Compare(x.index, y.index))
 	})
+
+	sorted := slices.Grow([]Trial(nil), len(trials))
+	for _, r := range ranks {
+		sorted = append(sorted, trials[r.index])
+	}
+	return sorted
 }

@@ -4,8 +4,10 @@
 package record
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -69,6 +71,7 @@ type Record struct {
 	// ComparedWith has the folder names of the earlier runs of the same comparison. They are beside this run's folder.
 	ComparedWith []string `json:"compared_with,omitempty"`
 
+	// Snapshots is the last field, so that decodeHead can stop before it.
 	Snapshots []telemetry.Snapshot `json:"snapshots"`
 }
 
@@ -285,4 +288,44 @@ func Decode(in io.Reader) (Record, error) {
 		return r, fmt.Errorf("read the record of a run: it has version %d, but this ddsctl supports version %d", r.Version, Version)
 	}
 	return r, nil
+}
+
+// decodeHead reads a record without its Snapshots, which are nearly all of it.
+func decodeHead(in io.Reader) (Record, error) {
+	head, err := withoutSnapshots(json.NewDecoder(in))
+	if err != nil {
+		return Record{}, fmt.Errorf("read the record of a run: %w", err)
+	}
+	return Decode(bytes.NewReader(head))
+}
+
+// withoutSnapshots returns the other keys of a record as a JSON object.
+func withoutSnapshots(in *json.Decoder) ([]byte, error) {
+	if start, err := in.Token(); start != json.Delim('{') {
+		return nil, cmp.Or(err, errors.New("it is not a JSON object"))
+	}
+
+	head := map[string]json.RawMessage{}
+	for in.More() {
+		key, err := in.Token()
+		if err != nil {
+			return nil, err
+		}
+		if key == "snapshots" && head["verdict"] != nil { // otherwise another program has reordered the keys
+			return json.Marshal(head)
+		}
+
+		var value json.RawMessage
+		if err := in.Decode(&value); err != nil {
+			return nil, err
+		}
+		if key != "snapshots" {
+			head[fmt.Sprint(key)] = value
+		}
+	}
+
+	if _, err := in.Token(); err != nil { // the closing brace
+		return nil, err
+	}
+	return json.Marshal(head)
 }

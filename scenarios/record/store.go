@@ -131,7 +131,12 @@ func (f Folder) Save(r Record) error {
 }
 
 // Load reads a run's record. The argument is a folder, a file, SCENARIO for its latest run, or SCENARIO/RUN.
-func (s Store) Load(ref string) (Record, Folder, error) {
+func (s Store) Load(ref string) (Record, Folder, error) { return s.load(ref, Decode) }
+
+// Head is like Load, but leaves out the Snapshots, so its cost does not depend on the length of the run.
+func (s Store) Head(ref string) (Record, Folder, error) { return s.load(ref, decodeHead) }
+
+func (s Store) load(ref string, decode func(io.Reader) (Record, error)) (Record, Folder, error) {
 	for _, candidate := range []string{ref, filepath.Join(s.dir, filepath.FromSlash(ref))} {
 		info, err := os.Stat(candidate)
 		if err != nil && filepath.Base(candidate) == latest && candidate != latest {
@@ -156,7 +161,7 @@ func (s Store) Load(ref string) (Record, Folder, error) {
 			folder.Path = filepath.Dir(candidate)
 		}
 		folder.Name, folder.Scenario = filepath.Base(folder.Path), filepath.Base(filepath.Dir(folder.Path))
-		r, err := read(file)
+		r, err := read(file, decode)
 		return r, folder, err
 	}
 	return Record{}, Folder{}, hint.Wrap(fmt.Errorf("no run %q: %w", ref, fs.ErrNotExist),
@@ -164,13 +169,13 @@ func (s Store) Load(ref string) (Record, Folder, error) {
 		quote.Word(strings.Split(filepath.ToSlash(ref), "/")[0]))
 }
 
-func read(file string) (Record, error) {
+func read(file string, decode func(io.Reader) (Record, error)) (Record, error) {
 	f, err := userfile.Open(file, userfile.Recording)
 	if err != nil {
 		return Record{}, fmt.Errorf("read a run: %w", err)
 	}
 	defer func() { _ = f.Close() }()
-	r, err := Decode(f)
+	r, err := decode(f)
 	if err != nil {
 		return r, fmt.Errorf("%s: %w", file, err)
 	}

@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -101,4 +102,27 @@ func TestAPlaceThatCannotBeWrittenIsSaid(t *testing.T) {
 	require.NoError(t, os.WriteFile(file, nil, 0o600))
 	_, err := NewStore(file).Create("loss", noon)
 	require.Error(t, err)
+}
+
+func TestTheHeadOfARunIsReadWithoutItsSnapshots(t *testing.T) {
+	want := Record{Version: Version, Scenario: "loss", Seed: 7, Start: noon, Verdict: "holds"}
+	var saved strings.Builder
+	require.NoError(t, want.Encode(&saved))
+	head, _, _ := strings.Cut(saved.String(), `"snapshots":`)
+
+	for name, text := range map[string]string{
+		"saved":  saved.String(),
+		"unread": head + `"snapshots":[this would be an error`,
+		"reordered": `{"scenario":"loss","seed":7,"snapshots":[{}],"start":"2026-01-02T12:00:00Z",` +
+			`"verdict":"holds","version":1}`,
+	} {
+		got, err := decodeHead(strings.NewReader(text))
+		require.NoError(t, err, name)
+		require.Equal(t, want, got, name)
+	}
+
+	for _, text := range []string{"", "[]", `{"version":1`, head[:len(head)/2], `{"version":99}`} {
+		_, err := decodeHead(strings.NewReader(text))
+		require.ErrorContains(t, err, "read the record of a run", text)
+	}
 }

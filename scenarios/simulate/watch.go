@@ -109,11 +109,14 @@ func (w *world) describeLinks(faults []*standing) []telemetry.Link {
 		return nil
 	}
 	var all []telemetry.Link
+	added := map[[2]int]bool{}
 	add := func(from, to int) {
-		l := telemetry.Link{From: w.nodes[from].name, To: w.nodes[to].name, Declared: true}
-		if slices.ContainsFunc(all, func(o telemetry.Link) bool { return o.From == l.From && o.To == l.To }) {
+		if added[[2]int{from, to}] {
 			return
 		}
+		added[[2]int{from, to}] = true
+
+		l := telemetry.Link{From: w.nodes[from].name, To: w.nodes[to].name, Declared: true}
 		for _, f := range faults {
 			if f.link != nil && (f.link.Between(from, to) || f.link.Between(to, from)) {
 				l.Faults = append(l.Faults, f.ID)

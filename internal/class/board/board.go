@@ -102,6 +102,7 @@ type Board struct {
 	course       Course
 	made         time.Time
 	students     map[string]*student
+	roster       int // counts the changes to the list of students
 	submissions  int
 	assigned     assigned
 	labsAssigned []string // in the order of the course
@@ -173,6 +174,7 @@ func (s *student) result(lab, id string) *result {
 func (b *Board) Join(who class.Student) {
 	s := b.student(who.ID)
 	s.Student, s.there = who, true
+	b.roster++
 }
 
 // Leave removes a student with all submissions.
@@ -180,6 +182,7 @@ func (b *Board) Leave(id string) {
 	if s := b.students[id]; s != nil {
 		b.submissions -= len(s.seen)
 		delete(b.students, id)
+		b.roster++
 	}
 }
 

@@ -15,12 +15,50 @@ import (
 // sharing finds students who have submitted the same measurements. It includes measurements that were replaced by newer
 // ones: a student whose evidence was copied can measure again, and the copy stays a copy.
 type sharing struct {
-	mu sync.RWMutex // several pages may read a board at the same time
+	mu sync.Mutex // several pages may read a board at the same time
 	// todo lists evidence whose fingerprints are not known yet.
 	todo map[proof]owner
-	// owners contains who has submitted a measurement, and suspects the students who have one in common with others.
-	owners   map[measured][]owner
+	// holders contains who has submitted a measurement, and suspects the students who have one in common with others.
+	holders  map[measured]*holders
 	suspects map[place]bool
+}
+
+// holders are the records of the students who have submitted one measurement.
+type holders struct {
+	all []owner
+	// later has the positions in all by record, except for the first. Most measurements have only one.
+	later map[string]int
+	// earliest has the positions of the first two students in one version of the roster, and of the changes since.
+	earliest []int
+	roster   int
+}
+
+// position returns the position of a record in all.
+func (h *holders) position(record string) (int, bool) {
+	if len(h.all) > 0 && h.all[0].student == record {
+		return 0, true
+	}
+	i, found := h.later[record]
+	return i, found
+}
+
+func (h *holders) add(by owner) {
+	i, found := h.position(by.student)
+	if !found {
+		i = len(h.all)
+		h.all = append(h.all, owner{})
+	}
+	h.all[i] = h.all[i].with(by)
+
+	if i > 0 {
+		if h.later == nil {
+			h.later = map[string]int{}
+		}
+		h.later[by.student] = i
+	}
+	if h.earliest != nil {
+		h.earliest = append(h.earliest, i)
+	}
 }
 
 // place is an exercise of a student.
@@ -87,8 +125,8 @@ func (s *sharing) update(judged func(lab, exercise, digest string) (class.Judgem
 	if judged == nil || len(s.todo) == 0 {
 		return
 	}
-	if s.owners == nil {
-		s.owners, s.suspects = map[measured][]owner{}, map[place]bool{}
+	if s.holders == nil {
+		s.holders, s.suspects = map[measured]*holders{}, map[place]bool{}
 	}
 	maps.DeleteFunc(s.todo, func(p proof, by owner) bool {
 		if p.large {
@@ -111,16 +149,16 @@ func (s *sharing) update(judged func(lab, exercise, digest string) (class.Judgem
 
 func (s *sharing) own(p proof, by owner, fingerprint string) {
 	at := measured{p.lab, p.exercise, fingerprint}
-	list := s.owners[at]
-	if i := slices.IndexFunc(list, func(o owner) bool { return o.student == p.student }); i < 0 {
-		s.owners[at] = append(list, by)
-	} else {
-		list[i] = list[i].with(by)
+	h := s.holders[at]
+	if h == nil {
+		h = &holders{}
+		s.holders[at] = h
 	}
-	if list = s.owners[at]; len(list) > 1 {
-		for _, o := range list {
-			s.suspects[place{o.student, p.lab, p.exercise}] = true
-		}
+
+	h.add(by)
+	if len(h.all) > 1 {
+		s.suspects[p.place] = true
+		s.suspects[place{h.all[0].student, p.lab, p.exercise}] = true
 	}
 }
 
@@ -148,27 +186,82 @@ func (b *Board) shares(s *student, lab, exercise, digest string, j class.Judgeme
 	if b.whole != nil {
 		return b.whole.shares(s, lab, exercise, digest, j)
 	}
-	b.shared.mu.RLock()
-	defer b.shared.mu.RUnlock()
+	b.shared.mu.Lock()
+	defer b.shared.mu.Unlock()
 	if !b.inAnyRecord(place{s.ID, lab, exercise}, func(p place) bool { return b.shared.suspects[p] }) {
 		return share{}
 	}
-	owners := map[string]owner{}
+
+	var measurements []*holders
+	var others []owner
 	for _, print := range fingerprints(digest, j) {
-		for _, o := range b.shared.owners[measured{lab, exercise, print}] {
-			o.student = b.personID(o.student)
-			if _, there := b.Student(o.student); there {
-				owners[o.student] = owners[o.student].with(o)
+		if h := b.shared.holders[measured{lab, exercise, print}]; h != nil {
+			measurements = append(measurements, h)
+			others = append(others, b.firstTwo(h)...)
+		}
+	}
+	others = slices.DeleteFunc(others, func(o owner) bool { return o.student == s.ID })
+
+	me, isMine := b.ownerAmong(measurements, s.ID)
+	if !isMine || len(others) == 0 {
+		return share{}
+	}
+	other, _ := b.ownerAmong(measurements, slices.MinFunc(others, owner.compare).student)
+	return shareOf(me, other, b.students[other.student].Name)
+}
+
+// firstTwo returns the first two students who have submitted a measurement. It remembers them, because a whole class
+// may share one measurement, and each student's row asks for it.
+func (b *Board) firstTwo(h *holders) []owner {
+	positions := h.earliest
+	if positions == nil || h.roster != b.roster {
+		positions = make([]int, len(h.all))
+		for i := range positions {
+			positions[i] = i
+		}
+	}
+
+	type candidate struct {
+		owner
+		position int
+	}
+	var candidates []candidate
+	for _, i := range positions {
+		o := h.all[i]
+		o.student = b.personID(o.student)
+		if _, there := b.Student(o.student); there {
+			candidates = append(candidates, candidate{o, i})
+		}
+	}
+	slices.SortFunc(candidates, func(x, y candidate) int { return x.compare(y.owner) })
+
+	var first []owner
+	h.earliest, h.roster = nil, b.roster
+	for _, c := range candidates {
+		if len(first) == 0 || (len(first) == 1 && c.student != first[0].student) {
+			first, h.earliest = append(first, c.owner), append(h.earliest, c.position)
+		}
+	}
+	return first
+}
+
+// ownerAmong combines the submissions of some measurements in all records of a student. It returns false if there are
+// none.
+func (b *Board) ownerAmong(measurements []*holders, id string) (all owner, found bool) {
+	who, there := b.Student(id)
+	if !there {
+		return all, false
+	}
+
+	for _, record := range who.Records() {
+		for _, h := range measurements {
+			if i, has := h.position(record); has && b.personID(record) == id {
+				all, found = all.with(h.all[i]), true
 			}
 		}
 	}
-	me, isMine := owners[s.ID]
-	delete(owners, s.ID)
-	if !isMine || len(owners) == 0 {
-		return share{}
-	}
-	other := slices.MinFunc(slices.Collect(maps.Values(owners)), owner.compare)
-	return shareOf(me, other, b.students[other.student].Name)
+	all.student = id
+	return all, found
 }
 
 func shareOf(me, other owner, name string) (s share) {

@@ -133,7 +133,7 @@ func scenarioReport(con *console.Console, o reportOptions, args []string) error 
 // withComparison returns the runs that a word stands for. The latest run of a scenario brings those that it was
 // compared with, as far as they still exist.
 func withComparison(runs record.Store, ref string) (refs []string) {
-	r, folder, err := runs.Load(ref)
+	r, folder, err := runs.Head(ref)
 	last := filepath.Base(ref)
 	namesOneRun := last == record.RecordFile || (last == folder.Name && last != "latest")
 	if err != nil || namesOneRun {
@@ -180,7 +180,7 @@ func listRuns(con *console.Console, runs record.Store) error {
 	entries, rows := []runEntry{}, [][]string{}
 	for _, f := range folders {
 		name := f.Scenario + "/" + f.Name
-		r, _, err := runs.Load(f.Path)
+		r, _, err := runs.Head(f.Path)
 		if err != nil {
 			con.Say("%v", err)
 			continue

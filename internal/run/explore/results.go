@@ -17,17 +17,29 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 )
 
+// maxListedPairs is how many pairs the table of a plan lists.
+const maxListedPairs = 100
+
 func tellTrials(con *console.Console, trials []explore.Trial, fit int, length string) error {
-	rows := [][]string{}
+	rows, pairs := [][]string{}, 0
 	for i, t := range trials {
 		fits := "yes"
 		if i >= fit {
 			fits = "no"
 		}
-		rows = append(rows, []string{t.Kind, t.Target, strings.Join(t.Like, " "), fits})
+		if t.IsPair() {
+			pairs++
+		}
+		if !t.IsPair() || pairs <= maxListedPairs {
+			rows = append(rows, []string{t.Kind, t.Target, strings.Join(t.Like, " "), fits})
+		}
 	}
+
 	if con.Format == output.Table {
 		defer con.Say("%s fit into the budget, and take %s", plural.Count(fit, "fault"), length)
+		if hidden := pairs - maxListedPairs; hidden > 0 {
+			defer con.Say("the table omits %s; -o json lists all", plural.Count(hidden, "pair"))
+		}
 	}
 	return con.Print(trials, []string{"KIND", "TARGET", "ALSO STANDS FOR", "IN THE BUDGET"}, rows)
 }

@@ -29,16 +29,17 @@ func Of(lab *labs.Lab) *Model {
 		m.Services[name] = Service{Nodes: max(1, config.GetScale()), Work: Work{Source: Assumed, Distribution: Exponential,
 			Mean: workload.Duration(cmp.Or(assumed[kind], assumedOther))}}
 	}
-	links := lab.Links()
-	for _, name := range lab.Project.ServiceNames() {
-		s := m.Services[name]
-		var others []string
-		for _, link := range links {
-			_, service := m.Services[link.To]
-			if link.From == name && service && !slices.Contains(others, link.To) && !m.reaches(link.To, name, map[string]bool{}) {
-				others = append(others, link.To)
-			}
+	links, called := lab.Links(), callers{}
+	targets := map[string][]string{}
+	for _, link := range links {
+		if _, isService := m.Services[link.To]; isService && !slices.Contains(targets[link.From], link.To) {
+			targets[link.From] = append(targets[link.From], link.To)
 		}
+	}
+
+	for _, name := range lab.Project.ServiceNames() {
+		s, upstream := m.Services[name], called.upstream(name)
+		others := slices.DeleteFunc(targets[name], func(to string) bool { return upstream[to] })
 		settings, program := texts(lab, name)
 		describe := components[lab.Service(name).Kind]
 		if describe == nil {
@@ -55,20 +56,27 @@ func Of(lab *labs.Lab) *Model {
 		}
 		s.Lacks = lacks(lab.Service(name).Kind, settings)
 		m.Services[name] = s
+		called.add(name, s.Calls)
 	}
+
+	m.limitFanOut()
 	return m
 }
 
 // cluster returns the other members of the etcd cluster that a service belongs to.
 func cluster(lab *labs.Lab, links []format.Link, name string) []string {
 	isEtcd := func(service string) bool { return lab.Service(service).Kind == "etcd" }
+	if !isEtcd(name) {
+		return nil
+	}
+
 	var members []string
 	for _, link := range links {
 		other := link.To
 		if other == name {
 			other = link.From
 		}
-		if (link.From == name || link.To == name) && isEtcd(name) && isEtcd(other) && !slices.Contains(members, other) {
+		if (link.From == name || link.To == name) && isEtcd(other) && !slices.Contains(members, other) {
 			members = append(members, other)
 		}
 	}

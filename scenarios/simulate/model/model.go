@@ -185,6 +185,11 @@ func (m *Model) Validate() error {
 }
 
 func (m *Model) check(wrong func(path, format string, args ...any)) {
+	called := callers{}
+	for name, s := range m.Services {
+		called.add(name, s.Calls)
+	}
+
 	for _, name := range slices.Sorted(maps.Keys(m.Services)) {
 		s, at := m.Services[name], "services."+name
 		switch w := s.Work; {
@@ -195,12 +200,13 @@ func (m *Model) check(wrong func(path, format string, args ...any)) {
 		case !ascend(w.Quantiles):
 			wrong(at+".work.quantiles", "shares and times must increase from one quantile to the next")
 		}
+		upstream := called.upstream(name)
 		for i, c := range s.Calls {
 			call := fmt.Sprintf("%s.calls[%d]", at, i)
 			for _, to := range c.To {
 				if _, ok := m.Services[to]; !ok {
 					wrong(call+".to", "there is no service %q in the model; use one of %v", to, slices.Sorted(maps.Keys(m.Services)))
-				} else if !c.Peers && m.reaches(to, name, map[string]bool{}) {
+				} else if !c.Peers && upstream[to] {
 					wrong(call+".to", "%s calls %s in turn, so no request would ever end", to, name)
 				}
 			}
@@ -227,23 +233,6 @@ func ascend(all []Quantile) bool {
 		}
 	}
 	return true
-}
-
-// reaches reports whether requests to one service lead to another.
-func (m *Model) reaches(from, to string, seen map[string]bool) bool {
-	if from == to {
-		return true
-	}
-	if seen[from] {
-		return false
-	}
-	seen[from] = true
-	for _, c := range m.Services[from].Calls {
-		if !c.Peers && slices.ContainsFunc(c.To, func(next string) bool { return m.reaches(next, to, seen) }) {
-			return true
-		}
-	}
-	return false
 }
 
 // head is the comment at the top of a model file.
