@@ -38,6 +38,7 @@ type Console struct {
 	// OpenEnded is set by a command that finds that it has no planned end, so that Ctrl-C is its normal one.
 	OpenEnded atomic.Bool
 
+	failure  atomic.Pointer[error] // see FailAtEnd
 	waits    waits
 	asked    sync.Once // for the background
 	dark     bool

@@ -15,6 +15,9 @@ import (
 
 // Report prints err and its hint to stderr, and returns the exit code. Errors are printed nowhere else.
 func (c *Console) Report(ctx context.Context, err error) int {
+	if late := c.failure.Swap(nil); late != nil {
+		return max(c.Report(ctx, err), c.Report(ctx, *late))
+	}
 	if err == nil {
 		return exit.Done
 	}
@@ -40,3 +43,7 @@ func (c *Console) Report(ctx context.Context, err error) int {
 	}
 	return exit.Code(err)
 }
+
+// FailAtEnd makes the command fail after it has done its work. It is for errors of deferred calls. Report prints the
+// first one.
+func (c *Console) FailAtEnd(err error) { c.failure.CompareAndSwap(nil, &err) }

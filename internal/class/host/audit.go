@@ -3,16 +3,19 @@ package host
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"sync"
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/server"
 	"github.com/ddsctl/ddsctl/lib/atomicfile"
+	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
 // auditLog is the file with the audit log.
@@ -20,6 +23,8 @@ type auditLog struct {
 	path string
 	mu   sync.Mutex
 	file *os.File
+	// failure is the first error of a write. The class continues, and Close returns it.
+	failure error
 }
 
 func openAudit(path string) (*auditLog, error) {
@@ -33,13 +38,27 @@ func openAudit(path string) (*auditLog, error) {
 func (l *auditLog) Write(line []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.file.Write(line)
+
+	n, err := l.file.Write(line)
+	if err == nil {
+		return n, nil
+	}
+	l.failure = cmp.Or(l.failure, err)
+	if info, statErr := l.file.Stat(); statErr == nil && n > 0 {
+		_ = os.Truncate(l.path, info.Size()-int64(n)) // a part of a line would also ruin the next one
+	}
+	return 0, err
 }
 
 func (l *auditLog) Close() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.file.Close()
+
+	if err := errors.Join(l.failure, l.file.Close()); err != nil {
+		return hint.Wrap(fmt.Errorf("the audit log is incomplete: %w", err),
+			"the class has kept its changes; free some space in %s before you make more", filepath.Dir(l.path))
+	}
+	return nil
 }
 
 // Forget removes the name and the addresses of a student from the log. The entries stay, with the student's ID.

@@ -54,6 +54,8 @@ type Config struct {
 	// Student and Address are rate limits. Zero values use the server's defaults.
 	Student, Address server.Rate
 	Errors           io.Writer
+	// Failed gets the error with which a class from Open was closed. If it is nil, Errors gets a warning.
+	Failed func(error)
 }
 
 // Serve serves the class until ctx ends. It calls started once, when the server can be reached.

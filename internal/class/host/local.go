@@ -61,7 +61,11 @@ func Open(ctx context.Context, c Config) (*client.Client, error) {
 	}
 	return client.InProcess(listener.Dial, func() {
 		stop()
-		if err := <-ended; err != nil {
+		switch err := <-ended; {
+		case err == nil:
+		case c.Failed != nil:
+			c.Failed(err)
+		default:
 			c.say("warning: close the class: %v", err)
 		}
 	}), nil

@@ -125,7 +125,11 @@ func New(s *store.Store, options Options) *Server {
 		watchers: make(chan struct{}, maxLivePages),
 		secure:   options.Certificate != nil || strings.HasPrefix(options.url(), "https://"),
 	}
-	out.audit = &audit{out: options.Audit, now: options.Now, broken: func(err error) { out.errors.Printf("write the audit log: %v", err) }}
+	out.audit = &audit{out: options.Audit, now: options.Now, broken: func(err error) {
+		if !options.Local { // a single command reports it at its end
+			out.errors.Printf("write the audit log: %v", err)
+		}
+	}}
 	out.live.note = out.noteEvidence
 	// Another site must not be able to make a browser act with the instructor's ticket.
 	out.handler = out.guard(sameOrigin(options.URLs).Handler(out.routes()))

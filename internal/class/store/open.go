@@ -51,6 +51,9 @@ func Embedded(ctx context.Context, dir string) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := fitOntoDisk(dir); err != nil {
+		return nil, errors.Join(err, guard.Unlock())
+	}
 	if err := forget(ctx, dir); err != nil {
 		return nil, errors.Join(err, guard.Unlock())
 	}
@@ -87,7 +90,7 @@ func start(ctx context.Context, dir string, unlock func() error) (*Store, error)
 	config.AutoCompactionMode, config.AutoCompactionRetention = embed.CompactorModePeriodic, compactAfter
 	config.EnableGRPCGateway = false
 	config.MaxTxnOps, config.MaxRequestBytes = 4*class.MaxListed, 16<<20 // a whole roster is one transaction
-	config.ZapLoggerBuilder = embed.NewZapLoggerBuilder(logger(log))
+	config.ZapLoggerBuilder = embed.NewZapLoggerBuilder(logger(log).WithOptions(reportFatal(dir)...))
 	server, err := embed.StartEtcd(config)
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("start etcd in %s: %w", config.Dir, err), release())
@@ -191,6 +194,9 @@ func Restore(dir, file string) error {
 	if _, err := os.Stat(target); err == nil {
 		return hint.Wrap(fmt.Errorf("%s already contains a class", dir), "choose an empty folder with --data, or move that one away")
 	}
+	if err := fitOntoDisk(dir); err != nil {
+		return err
+	}
 	return restore(target, file)
 }
 
@@ -200,7 +206,8 @@ func restore(target, file string) error {
 	if err != nil {
 		return err
 	}
-	err = snapshot.NewV3(zap.NewNop()).Restore(snapshot.RestoreConfig{
+	log := zap.NewNop().WithOptions(reportFatal(filepath.Dir(target))...)
+	err = snapshot.NewV3(log).Restore(snapshot.RestoreConfig{
 		SnapshotPath: file, Name: memberName, OutputDataDir: target,
 		PeerURLs: peers.StringSlice(), InitialCluster: memberName + "=" + memberURL, InitialClusterToken: "etcd-cluster",
 	})

@@ -34,7 +34,7 @@ func openClass(ctx context.Context, con *console.Console, config host.Config) (*
 	if link := os.Getenv(classLinkVariable); link != "" {
 		return throughServer(ctx, link, config)
 	}
-	config.Errors = con.Stderr
+	config.Errors, config.Failed = con.Stderr, con.FailAtEnd
 	if err := addIncidents(&config); err != nil {
 		return nil, err
 	}

@@ -5,10 +5,12 @@ import (
 	"context"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/adrg/xdg"
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/internal/cli/command"
@@ -30,10 +32,12 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "doctor [--fix [LAB...]]",
 		Short: "Check whether this machine can run labs, and how to fix it",
-		Long: `Checks the container engine, its version, memory and platform, and the tools
-that lessons call. It also tests what a first start needs inside the engine: it
-fetches the base image if it is missing, and checks the disk, Debian's mirror, a
-new network and a published port. Only the images that labs need stay afterwards.
+		Long: `Checks the container engine, its version, memory and platform, the tools that
+lessons call, and ddsctl's state and data folders.
+
+It also tests what a first start needs inside the engine: it fetches the base
+image if it is missing, and checks the disk, Debian's mirror, a new network and
+a published port. Only the images that labs need stay afterwards.
 
 The wire, ddsctl's helper container that breaks links, checks which faults the
 engine's kernel supports. If no lab is running, ddsctl starts a wire for a
@@ -108,6 +112,7 @@ func check(ctx context.Context, ws *workspace.Workspace, noWire bool) error {
 	if refused == nil {
 		results = append(results, lessonPrograms(ctx, ws))
 	}
+	results = append(results, ownFolders()...)
 	if ctx.Err() != nil { // the checks that it has ended say nothing about the machine
 		return ctx.Err()
 	}
@@ -211,4 +216,12 @@ func wireOffers(ctx context.Context, ws *workspace.Workspace) (wire.Capabilities
 
 func doctorHost() doctor.Host {
 	return doctor.Host{LookPath: exec.LookPath, FreeBytes: freeBytes, TempDir: os.TempDir()}
+}
+
+// ownFolders checks the folders in which ddsctl keeps the user's work.
+func ownFolders() []doctor.Result {
+	return []doctor.Result{
+		doctor.Folder(doctorHost(), "state folder", filepath.Join(xdg.StateHome, "ddsctl"), "your progress and runs"),
+		doctor.Folder(doctorHost(), "data folder", filepath.Join(xdg.DataHome, "ddsctl"), "your class"),
+	}
 }
