@@ -173,6 +173,9 @@ func (p location) open(ctx context.Context, options Options) (*Lab, error) {
 	TagVariantImages(ctx, lab.Project, lab.Variant, plain, settings)
 	lab.Slug = cmp.Or(lab.Slug, loaded.OwnName)
 	lab.Title = lab.Slug
+	if err := lab.checkSize(lab.Replicas()); err != nil {
+		return nil, err
+	}
 	if lab.Format != nil {
 		lab.Title, lab.answers = lab.Format.Title, lab.Format.Answers
 		err := lab.Format.CheckNames(lab.composeServices())
@@ -185,6 +188,7 @@ func (p location) open(ctx context.Context, options Options) (*Lab, error) {
 		}
 	}
 	if lab.Format != nil && p.inside == nil {
+		lab.noteUnsupported()
 		LabelTaskFiles(lab.Project, lab.Format, lab.Source, lab.files)
 		LimitPrograms(lab.Project, lab.Format, lab.Source, lab.ChangedFiles)
 	}

@@ -22,6 +22,8 @@ type change struct {
 	lab   Lab // its state before the change, with the new files
 	carry bool
 	began time.Time
+	// afresh ends all faults of a running lab, because nobody could see or heal them while its wire was gone.
+	afresh bool
 
 	journaled bool          // the journal may have entries
 	faults    []wire.Record // the visible ones before the change
@@ -61,7 +63,6 @@ func (ws *Workspace) beginChange(ctx context.Context, l Lab, files *labs.Lab, ca
 			c.warn("cannot heal the faults for the change: %v", err)
 		}
 	} else if !l.HasHelper(engine.HelperWire) { // a journal outlasts its wire
-		isJournal := func(v engine.Volume) bool { return v.Key == helper.JournalVolume }
 		c.journaled = slices.ContainsFunc(l.State.Volumes, isJournal)
 	}
 
@@ -164,7 +165,7 @@ func (c *change) settleFaults(ctx context.Context, failure error) error {
 	switch {
 	case c.carry:
 		return c.injectAgain(ctx, handle, ended)
-	case c.lab.Condition != Running:
+	case c.lab.Condition != Running, c.afresh:
 		if err := handle.HealAll(ctx); err != nil {
 			return err
 		}

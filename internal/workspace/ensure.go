@@ -165,6 +165,9 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 	for _, note := range e.Files.Notes {
 		ws.Say("note: %s", note)
 	}
+	if err := e.checkSize(ctx, client, r, spec.Project); err != nil {
+		return err
+	}
 	if r.Scale == nil {
 		if err := ws.Launcher().Check(spec); err != nil {
 			return err
@@ -201,6 +204,7 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 	defer func() { ws.Warn(e.Result.Warnings...) }()
 	if !r.DryRun {
 		change := ws.beginChange(ctx, e.Lab, e.Files, r.KeepFaults)
+		change.afresh = e.Lab.lostWire() && r.Scale == nil && !r.KeepFaults
 		defer func() {
 			change.finish(ctx, err)
 			if err != nil && r.Adjust == nil { // a learner's program may fail in a lab that stays in use
@@ -295,7 +299,8 @@ func (r Request) helpers(lab *labs.Lab) (*helper.Options, []workload.Spec, error
 
 // Again returns the request that a running lab was started with. Helpers that were left out stay out.
 func (l Lab) Again() Request {
-	return Request{Ref: l.Ref(), Source: l.Asked(), NoWire: l.Exists() && !l.HasHelper(engine.HelperWire)}
+	noWire := l.Exists() && !l.HasHelper(engine.HelperWire) && !l.lostWire()
+	return Request{Ref: l.Ref(), Source: l.Asked(), NoWire: noWire}
 }
 
 // AgainFrom is like Again, but for other files. It leaves out the options that belong to the previous files, such as

@@ -3,6 +3,7 @@ package workspace
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/lib/stoppable"
@@ -62,8 +63,8 @@ func (ws *Workspace) keepOnce(ctx context.Context, project string) error {
 // composePause is how long a keeper waits after the wire was removed, because the rest of the project may be about to follow.
 const composePause = 2 * time.Second
 
-// replaceWire gives an attached project a new wire after `docker compose up --remove-orphans` has removed it. It returns
-// engine.ErrNotFound if the project is detached or has ended.
+// replaceWire gives a project a new wire after another tool, such as `docker compose up --remove-orphans`, has removed
+// it. It returns engine.ErrNotFound if the project is detached or has ended.
 func (ws *Workspace) replaceWire(ctx context.Context, project string) error {
 	if err := stoppable.Sleep(ctx, composePause); err != nil {
 		return err
@@ -78,6 +79,11 @@ func (ws *Workspace) replaceWire(ctx context.Context, project string) error {
 	}
 	switch lab := ws.labFrom(project, state); {
 	case lab.HasHelper(engine.HelperWire):
+		return nil
+	case lab.lostWire() && slices.ContainsFunc(lab.Nodes(), engine.Container.Running):
+		if err := ws.RestoreWire(ctx, lab); err != nil {
+			return errors.Join(engine.ErrNotFound, err) // `fault heal` tries again, and can report the cause
+		}
 		return nil
 	case !lab.hasJournal():
 		return engine.ErrNotFound

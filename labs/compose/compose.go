@@ -203,6 +203,9 @@ func (l *loading) details() (types.ConfigDetails, error) {
 }
 
 func (l *loading) load(ctx context.Context, details types.ConfigDetails) (*types.Project, error) {
+	if err := l.checkServiceCount(); err != nil {
+		return nil, err
+	}
 	l.own = l.ownName()
 	project, err := loadProject(ctx, details, func(o *loader.Options) {
 		o.SetProjectName(cmp.Or(l.options.Name, l.own), true)

@@ -164,3 +164,21 @@ func TestANoBreakSpaceInAComposeFileIsNamed(t *testing.T) {
 	require.Len(t, loaded.Notes, 1)
 	require.Contains(t, loaded.Notes[0], "compose.yaml:3: there is a no-break space (U+00A0) in column 13")
 }
+
+func TestAFileWithVariablesNeedsLineFeeds(t *testing.T) {
+	for _, name := range []string{".env", "vars"} {
+		with := func(ending string) (*compose.Loaded, error) {
+			return load(t, folder(t, map[string]string{
+				"compose.yaml": "services: {a: {image: a, env_file: " + name + "}}",
+				name:           "A=hello world" + ending + "PORT=6379" + ending,
+			}), compose.Options{})
+		}
+
+		_, err := with("\r")
+		require.ErrorContains(t, err, name+" has a carriage return without a line feed")
+
+		loaded, err := with("\r\n")
+		require.NoError(t, err)
+		require.Equal(t, "hello world", *loaded.Project.Services["a"].Environment["A"])
+	}
+}

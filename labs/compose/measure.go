@@ -3,6 +3,7 @@ package compose
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 
 	"go.yaml.in/yaml/v4"
@@ -121,4 +122,19 @@ func (l *loading) withSpaces(err error) error {
 		problems = diag.Problems{{File: cmp.Or(l.in.Shown, l.in.Dir), Severity: diag.Error, Text: err.Error()}}
 	}
 	return append(more, problems...).Err()
+}
+
+// checkServiceCount refuses a project with too many services, before compose-go spends seconds on them.
+func (l *loading) checkServiceCount() error {
+	names := map[string]bool{}
+	for _, file := range l.parsed {
+		for name := range file.services {
+			names[name] = true
+		}
+	}
+
+	if err := userfile.Services.Check(int64(len(names))); err != nil {
+		return fmt.Errorf("the Compose project in %s %w", l.in.Dir, err)
+	}
+	return nil
 }

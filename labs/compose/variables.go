@@ -14,6 +14,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"go.yaml.in/yaml/v4"
 
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
@@ -48,6 +49,9 @@ func checkDefaults(text string) error {
 	}
 	return nil
 }
+
+// bareReturn matches a carriage return that ends a line by itself.
+var bareReturn = regexp.MustCompile(`\r[^\r\n]`)
 
 // variableFile returns the contents of a file with variables or labels, or nil if it does not exist.
 func (l *loading) variableFile(name string) ([]byte, error) {
@@ -84,6 +88,10 @@ func (l *loading) expand(name string, data []byte, format string, values map[str
 	count := bytes.Count(data, []byte("\n")) + bytes.Count(data, []byte("$"))
 	if err := cmp.Or(userfile.Variables.Check(int64(count)), checkDefaults(string(data))); err != nil {
 		return fmt.Errorf("%s %w", name, err)
+	}
+	if bareReturn.Match(data) { // compose-go would read the whole file as the value of its first variable
+		return hint.Wrap(fmt.Errorf("%s has a carriage return without a line feed", name),
+			`save the file with the line endings LF or CRLF; inside a value, write \r in double quotes`)
 	}
 	var past error
 	err := dotenv.ParseWithFormat(bytes.NewReader(data), name, values, func(variable string) (string, bool) {

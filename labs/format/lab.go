@@ -118,6 +118,9 @@ type Service struct {
 	Role string `json:"role,omitempty" yaml:"role,omitempty"`
 	// Machine is any word. Services with the same word share a machine in the pattern, and are drawn as one group.
 	Machine string `json:"machine,omitempty" yaml:"machine,omitempty" wording:"true"`
+	// MaxReplicas is the highest number of nodes that the lab supports, such as the slots of its balancer. Scaling
+	// beyond it is refused. Default: no limit of its own.
+	MaxReplicas int `json:"max_replicas,omitempty" yaml:"max_replicas,omitempty" jsonschema:"minimum=1" wording:"true"`
 	// Ready are conditions that must all hold, in addition to the healthcheck, before the service counts as ready.
 	Ready []Probe `json:"ready,omitempty" yaml:"ready,omitempty"`
 	// Stats is the source of the component's statistics, if it is not the usual one.

@@ -10,7 +10,7 @@ import (
 // measured times valid.
 //
 // The tag `wording:"true"` marks such a field, with everything below it: a text, or a key that only decides what is
-// shown. A field without the tag counts as behaviour, which is the safe side.
+// shown or refused. A field without the tag counts as behaviour, which is the safe side.
 
 // RemoveWording deletes the wording from a tree of maps and lists that was decoded from the YAML or JSON of a type.
 func RemoveWording(tree any, of reflect.Type) {

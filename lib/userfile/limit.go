@@ -39,6 +39,14 @@ const (
 	Columns                              // as many as a sheet of Excel
 )
 
+// The limits for the size of a project.
+const (
+	Services Limit = iota + Columns + 1
+	Replicas       // of one service
+	Nodes          // replicas of all services
+	Links          // pairs of nodes that are linked
+)
+
 const (
 	mib = 1 << 20
 	gib = 1 << 30
@@ -69,6 +77,11 @@ var limits = [...]struct {
 	Rows:    {5_000_000, "has more than %s lines: remove some, because rows are used again after the last one"},
 	RowSize: {1 * mib, "has a line that is longer than %s: check that it is a CSV file"},
 	Columns: {16_384, "has more than %s columns: put each record into a line of its own"},
+
+	Services: {1000, "has more than %s services: split the project"},
+	Replicas: {1000, "has more than %s replicas: use fewer, or try thousands with `ddsctl scenario simulate`"},
+	Nodes:    {5000, "has more than %s nodes: use fewer replicas"},
+	Links:    {100_000, "has more than %s links between its nodes: use fewer replicas, or list its links in lab.yaml"},
 }
 
 // Max returns the largest value that is allowed.

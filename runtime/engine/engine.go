@@ -180,6 +180,17 @@ type State struct {
 	Outer []Network `json:"outer,omitempty"`
 }
 
+// Replicas returns the number of nodes of each service that has any. Helpers are no nodes.
+func (s State) Replicas() map[string]int {
+	counts := map[string]int{}
+	for _, c := range s.Containers {
+		if c.Helper() == "" {
+			counts[c.Service]++
+		}
+	}
+	return counts
+}
+
 // Ours reports whether ddsctl has started the project, or has added helpers to it. The containers decide, because
 // another tool may have taken over the volumes. Networks and volumes only count if there is no container.
 func (s State) Ours() bool {

@@ -25,6 +25,9 @@ func (l *Lab) Scale(ctx context.Context, counts map[string]int) error {
 		return hint.Wrap(err,
 			"in the project's folder: docker compose -p %s up -d --no-recreate --scale SERVICE=COUNT", l.Project)
 	}
+	if err := l.Definition.CheckScale(state.Replicas(), counts); err != nil {
+		return err
+	}
 	spec := l.Definition.Spec()
 	spec.Options = from.Options // the same options as for the existing nodes
 	_, err = launch.New(l.engine, launch.Options{Address: l.options.Address, LockDir: l.options.LockDir}).

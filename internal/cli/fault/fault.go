@@ -123,17 +123,20 @@ func faultHeal(ctx context.Context, ws *workspace.Workspace, args []string, all 
 	if err != nil {
 		return err
 	}
-	lab, err := ws.OpenLive(ctx, meant)
-	if err != nil {
-		return err
-	}
-	defer lab.Close() // the result stays, and its error was already reported
 	switch {
 	case all && len(ids) > 0:
 		return exit.Usagef("give either fault IDs or --all, not both")
 	case !all && len(ids) == 0:
 		return exit.Usagef("which fault? `ddsctl fault list` shows the IDs, --all heals all of them")
 	}
+	if err := ws.RestoreWire(ctx, meant); err != nil {
+		return err
+	}
+	lab, err := ws.OpenLive(ctx, meant)
+	if err != nil {
+		return err
+	}
+	defer lab.Close() // the result stays, and its error was already reported
 	var healed []telemetry.Fault
 	var unknown []string
 	done := ws.Waiting("the faults to heal")

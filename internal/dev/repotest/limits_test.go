@@ -25,6 +25,8 @@ func TestTheReferenceListsTheLimitsOfTheCode(t *testing.T) {
 		userfile.Symbols: "symbols such as", userfile.Expansion: "text of",
 		userfile.Defaults: "variables with a default", userfile.Variables: "lines and `$`",
 		userfile.Rows: "lines of a workload", userfile.RowSize: "length of a line", userfile.Columns: "cells of a line",
+		userfile.Services: "services of", userfile.Replicas: "replicas of", userfile.Nodes: "nodes of",
+		userfile.Links: "links between",
 	}
 	require.Panics(t, func() { userfile.Limit(len(shared)).Max() }, "a limit of package userfile is missing above")
 	want := map[string]int64{

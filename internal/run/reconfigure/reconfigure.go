@@ -63,7 +63,8 @@ func (l Lab) Outdated(ctx context.Context) bool {
 	defer ws.Close()
 
 	now, err := ws.Find(ctx, l.Running.Name)
-	if err != nil || (now.Again().NoWire && !l.Running.Again().NoWire) { // a change is just replacing the wire
+	replacesWire := !now.HasHelper(engine.HelperWire) && l.Running.HasHelper(engine.HelperWire)
+	if err != nil || replacesWire { // a change is under way
 		return false
 	}
 	moved := l.EntriesOf != nil && !reflect.DeepEqual(l.EntriesOf(ctx, ws, now), l.Entries)

@@ -10,7 +10,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/userdata"
 	"github.com/ddsctl/ddsctl/scenarios/live"
 	"github.com/ddsctl/ddsctl/scenarios/script"
@@ -105,7 +104,7 @@ func (r *scenarioRuns) remember(ctx context.Context, up *workspace.Ensured, fail
 	if first {
 		r.project = &ownProject{before: up.Before}
 	}
-	r.project.replicas = replicas(up.Lab.State)
+	r.project.replicas = up.Lab.State.Replicas()
 
 	switch name := up.Lab.Name; {
 	case !up.Kept && !r.project.switched:
@@ -117,18 +116,6 @@ func (r *scenarioRuns) remember(ctx context.Context, up *workspace.Ensured, fail
 				"`ddsctl lab apply %[1]s` applies them", name, strings.Join(services, ", "))
 		}
 	}
-}
-
-// replicas returns the number of nodes by service.
-func replicas(state engine.State) map[string]int {
-	counts := map[string]int{}
-	for _, c := range state.Containers {
-		if c.Helper() == "" {
-			counts[c.Service]++
-		}
-	}
-
-	return counts
 }
 
 // scaleBack undoes the scale steps of a run in a user's own project, even if ctx has ended.
@@ -184,7 +171,7 @@ func (p *ownProject) restore(ctx context.Context, ws *workspace.Workspace) error
 	request.IfRunning, request.Quiet = workspace.Adapt, true
 	up, err := ws.Ensure(ctx, request)
 	if err == nil && p.switched {
-		request.Scale = replicas(p.before.State)
+		request.Scale = p.before.State.Replicas()
 		maps.DeleteFunc(request.Scale, func(service string, _ int) bool {
 			_, declared := up.Files.Project.Services[service]
 			return !declared

@@ -23,6 +23,7 @@ services:
   payments:
     kind: web
     role: payment service
+    max_replicas: 1
     ready:
       - http: {port: 8080, path: /readyz}
     stats: {reader: prometheus, port: 8080}

@@ -16,9 +16,9 @@ services:
       - tcp: 22121
         within: 20s
     stats: {port: 22222}
-  redis-1: {kind: redis, role: shard}
-  redis-2: {kind: redis, role: shard}
-  redis-3: {kind: redis, role: shard}
+  redis-1: {kind: redis, role: shard, max_replicas: 1}
+  redis-2: {kind: redis, role: shard, max_replicas: 1}
+  redis-3: {kind: redis, role: shard, max_replicas: 1}
 
 links:
   - {from: host, to: twemproxy, port: 22121, label: your clients}

@@ -17,12 +17,14 @@ services:
   web-v1:
     kind: web
     role: stable
+    max_replicas: 1
     ready:
       - http: {port: 8080, path: /readyz}
     stats: {reader: prometheus, port: 8080}
   web-v2:
     kind: web
     role: experiment
+    max_replicas: 1
     ready:
       - http: {port: 8080, path: /readyz}
     stats: {reader: prometheus, port: 8080}

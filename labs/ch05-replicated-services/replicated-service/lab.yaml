@@ -11,6 +11,7 @@ services:
   dictionary:
     kind: dictionary
     role: replica
+    max_replicas: 6
     ready:
       - http: {port: 8080, path: /readyz}
         within: 40s

@@ -17,6 +17,7 @@ services:
   replica-1: &replica
     kind: dictionary
     role: replica
+    max_replicas: 1
     ready:
       - http: {port: 8080, path: /readyz}
         within: 30s

@@ -9,7 +9,7 @@ summary: One page is so popular that its shard is overloaded. Measure who notice
 
 services:
   root: {kind: haproxy, role: root, ready: [{http: {port: 8080, path: /readyz}, within: 30s}], stats: {port: 8404}}
-  shard-a: &shard {kind: web, role: shard, ready: [{http: {port: 8080, path: /readyz}}], stats: {reader: prometheus, port: 8080}}
+  shard-a: &shard {kind: web, role: shard, max_replicas: 4, ready: [{http: {port: 8080, path: /readyz}}], stats: {reader: prometheus, port: 8080}}
   shard-b: *shard
   shard-c: *shard
 
@@ -90,7 +90,7 @@ variants:
     compose: compose.split.yaml
     files: {haproxy.cfg: haproxy-split.cfg}
     services:
-      shard-d: {kind: web, role: shard, ready: [{http: {port: 8080, path: /readyz}}], stats: {reader: prometheus, port: 8080}}
+      shard-d: {kind: web, role: shard, max_replicas: 4, ready: [{http: {port: 8080, path: /readyz}}], stats: {reader: prometheus, port: 8080}}
   replicated:
     about: the hot shard has two replicas
     compose: compose.replicated.yaml

@@ -8,7 +8,7 @@ summary: Each of three shards has two replicas. Kill one, run a rolling update u
 
 services:
   root: {kind: haproxy, role: root, ready: [{http: {port: 8080, path: /readyz}, within: 30s}], stats: {port: 8404}}
-  shard-a: &shard {kind: nginx, role: replica, ready: [{tcp: 8080}], stats: {port: 8081, path: /status}}
+  shard-a: &shard {kind: nginx, role: replica, max_replicas: 4, ready: [{tcp: 8080}], stats: {port: 8081, path: /status}}
   shard-b: *shard
   shard-c: *shard
   store: {kind: web, role: store, ready: [{http: {port: 8080, path: /readyz}}], stats: {reader: prometheus, port: 8080}}

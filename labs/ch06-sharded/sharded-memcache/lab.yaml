@@ -8,7 +8,7 @@ summary: A service caches its pages in three small memcached shards. Predict the
 
 services:
   twemproxy: {kind: twemproxy, role: proxy, ready: [{tcp: 22121, within: 30s}], stats: {port: 22222}}
-  cache-1: &shard {kind: memcached, role: shard, ready: [{tcp: 11211}]}
+  cache-1: &shard {kind: memcached, role: shard, max_replicas: 1, ready: [{tcp: 11211}]}
   cache-2: *shard
   cache-3: *shard
   cache-4: *shard

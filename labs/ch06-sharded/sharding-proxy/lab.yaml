@@ -14,7 +14,7 @@ services:
       - tcp: 8080
         within: 30s
     stats: {port: 8081, path: /status}
-  shard-1: &shard {kind: nginx, role: shard, ready: [{tcp: 8080}], stats: {port: 8081, path: /status}}
+  shard-1: &shard {kind: nginx, role: shard, max_replicas: 1, ready: [{tcp: 8080}], stats: {port: 8081, path: /status}}
   shard-2: *shard
   shard-3: *shard
   shard-4: *shard

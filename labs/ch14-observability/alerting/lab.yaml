@@ -16,6 +16,7 @@ services:
   shop: &tier
     kind: tier
     role: web shop
+    max_replicas: 1
     ready:
       - http: {port: 8080, path: /healthz}
   payments: {<<: *tier, role: payment service}

@@ -17,6 +17,7 @@ services:
   orders-1: &orders
     kind: records
     role: replica
+    max_replicas: 1
     ready:
       - http: {port: 8080, path: /healthz}
   orders-2: *orders

@@ -13,6 +13,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 )
 
@@ -153,6 +154,9 @@ func Links(project *types.Project, kindOf func(service string) string) []Link {
 		}
 	}
 	for _, name := range g.names() {
+		if int64(len(links)) > userfile.Links.Max() { // the project will be refused
+			break
+		}
 		s := g.project.Services[name]
 		for _, variable := range slices.Sorted(maps.Keys(s.Environment)) {
 			if value := s.Environment[variable]; value != nil {

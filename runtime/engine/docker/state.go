@@ -184,8 +184,15 @@ func (c *Client) Claims(ctx context.Context, names engine.Names) ([]engine.Claim
 }
 
 // nameFilter matches whole names, because the engine's filter also matches parts of names.
+// maxFilteredNames is how many names a request filters by. They are part of its URL, whose length is limited.
+const maxFilteredNames = 100
+
+// nameFilter returns a filter that matches at least these names.
 func nameFilter(names []string, before, after string) client.Filters {
 	filters := client.Filters{}
+	if len(names) > maxFilteredNames {
+		return filters
+	}
 	for _, name := range names {
 		filters.Add("name", before+name+after)
 	}
