@@ -1,4 +1,5 @@
-// Plays sharded-redis as a lecturer and a student do, with the live lab and without an engine.
+// Plays sharded-redis as a lecturer and a student do, with the live lab and without an engine. Then it
+// tries the slips of a lecture hall: restarts, stray keys, double clicks and slow networks.
 "use strict";
 
 const assert = require("node:assert/strict");
@@ -12,28 +13,61 @@ const { chromium } = require("playwright-core");
 
 const pictures = "bin/lecture-pictures";
 
-// lecture starts ddsctl on a terminal, and returns its keyboard and the addresses that it prints.
-async function lecture(t, flags) {
-  const command = `stty cols 80 rows 24; exec bin/ddsctl lecture sharded-redis --listen 127.0.0.1:${flags}`;
-  const state = fs.mkdtempSync(`${os.tmpdir()}/ddsctl-lecture-test-`); // so that there is nothing to resume
-  const terminal = spawn("script", ["-qec", command, "/dev/null"], { env: { ...process.env, TERM: "xterm", NO_COLOR: "1", XDG_STATE_HOME: state } });
-  const ended = once(terminal, "exit");
-  const press = (keys) => terminal.stdin.write(keys);
+const noEngine = `--host 'unix://${process.cwd()}/bin/no-engine'`;
+
+// lecturer returns a function that starts a lecture on a terminal, and answers each of its questions. That returns the
+// keyboard and the addresses. All lectures of one lecturer share a state folder, which is empty at first.
+function lecturer(t) {
+  const state = fs.mkdtempSync(`${os.tmpdir()}/ddsctl-lecture-test-`);
+  const env = { ...process.env, TERM: "xterm", NO_COLOR: "1", XDG_STATE_HOME: state };
+  const running = new Set();
   t.after(async () => {
-    if (terminal.exitCode === null) press("qq");
-    assert.equal((await ended)[0], 0);
+    for (const quit of running) await quit();
     fs.rmSync(state, { recursive: true });
   });
-  let printed = "";
-  await new Promise((resolve, reject) => {
-    ended.then(() => reject(new Error(printed)));
-    terminal.stdout.on("data", (text) => {
-      printed += text;
-      if (printed.includes("[y/N]")) reject(new Error(printed));
-      if (printed.includes("Predict on your phone")) resolve();
+
+  return async (args, answers = []) => {
+    const command = `stty cols 80 rows 24; exec bin/ddsctl lecture ${args}`;
+    const terminal = spawn("script", ["-qec", command, "/dev/null"], { env });
+    const ended = once(terminal, "exit");
+    const press = (keys) => terminal.stdin.write(keys);
+    const quit = async (keys = "\x03\x03") => {
+      running.delete(quit);
+      if (terminal.exitCode === null) press(keys);
+      assert.equal((await ended)[0], 0);
+    };
+    running.add(quit);
+
+    let printed = "";
+    let answered = 0;
+    await new Promise((resolve, reject) => {
+      ended.then(() => reject(new Error(printed)));
+      terminal.stdout.on("data", (text) => {
+        printed += text;
+        const asked = printed.match(/\[y\/n\]|start a new lecture\]/gi)?.length ?? 0;
+        if (asked > answers.length) reject(new Error(printed));
+        else if (asked > answered) press(answers[answered++]);
+        if (printed.includes("\x1b[?1049h")) resolve(); // the slides have their own screen
+      });
     });
-  });
-  return { press, address: printed.match(/vote at (\S+);/)[1], slides: printed.match(/slides at (\S+)/)[1] };
+    assert.equal(answered, answers.length, printed);
+    return { press, quit, address: printed.match(/vote at (\S+);/)[1], slides: printed.match(/slides at (\S+)/)[1] };
+  };
+}
+
+async function launch(t) {
+  const browser = await chromium.launch({ executablePath: process.env.CHROMIUM });
+  t.after(() => browser.close());
+  return browser;
+}
+
+const listen = async (server) => (await once(server.listen(0, "127.0.0.1"), "listening"), server.address().port);
+
+async function freePort() {
+  const spare = http.createServer();
+  const port = await listen(spare);
+  spare.close();
+  return port;
 }
 
 // open returns a page. Its requests to other hosts and the errors of its scripts are added to problems.
@@ -73,9 +107,8 @@ async function others(address, votes) {
 }
 
 async function attend(t, { flags, colorScheme, lab, running, source }) {
-  const browser = await chromium.launch({ executablePath: process.env.CHROMIUM });
-  t.after(() => browser.close());
-  const { press, address, slides } = await lecture(t, flags);
+  const browser = await launch(t);
+  const { press, quit, address, slides } = await lecturer(t)(`sharded-redis --listen 127.0.0.1:${flags}`);
   const problems = [];
   const projector = await open(browser, slides, { colorScheme, viewport: { width: 1280, height: 720 } }, problems);
   await shows(projector, lab);
@@ -154,15 +187,13 @@ async function attend(t, { flags, colorScheme, lab, running, source }) {
 
   press("\x03");
   await shows(projector, /End the lecture/);
-  press("q");
+  await quit("q");
   await both("over", /The lecture has ended/, /The lecture is over/);
   assert.deepEqual(problems, []);
 }
 
 test("without an engine, and behind a proxy, the recording decides", async (t) => {
-  const listen = async (server) => (await once(server.listen(0, "127.0.0.1"), "listening"), server.address().port);
-  const spare = http.createServer();
-  const port = await listen(spare);
+  const port = await freePort();
   const proxy = http.createServer((request, response) => {
     const { method, url: path, headers } = request;
     const onward = http.request({ host: "127.0.0.1", port, method, path, headers }, (reply) => {
@@ -171,10 +202,157 @@ test("without an engine, and behind a proxy, the recording decides", async (t) =
     request.pipe(onward.on("error", () => response.destroy()));
   });
   t.after(() => proxy.close());
-  const flags = `${port} --url http://127.0.0.1:${await listen(proxy)} --host 'unix://${process.cwd()}/bin/no-engine'`;
-  spare.close();
+  const flags = `${port} --url http://127.0.0.1:${await listen(proxy)} ${noEngine}`;
   await attend(t, { flags, colorScheme: "light", lab: /No live lab/, running: /RECORDING/, source: /A recorded run measured \d\d %/ });
 });
 
 test("the live lab decides", (t) =>
   attend(t, { flags: "0", colorScheme: "dark", lab: /The lab is ready/, running: /LIVE/, source: /The lab measured \d\d %/ }));
+
+// hall returns what the tests of slips share: recorded lectures at one address, and pages that outlast them.
+async function hall(t) {
+  const browser = await launch(t);
+  const start = lecturer(t);
+  const port = await freePort();
+  const problems = [];
+  const page = async (address, width, height) => {
+    const opened = await open(browser, address, { viewport: { width, height } }, problems);
+    opened.setDefaultTimeout(60_000);
+    return opened;
+  };
+  return {
+    problems,
+    give: (what, answers) => start(`${what} --listen 127.0.0.1:${port} ${noEngine}`, answers),
+    newPhone: (width = 360) => page(`http://127.0.0.1:${port}`, width, 720),
+    newProjector: ({ slides }, width = 1280, height = 720) => page(slides, width, height),
+  };
+}
+
+async function predict(phone, text) {
+  await phone.getByRole("textbox").fill(text);
+  await phone.getByRole("button", { name: "Vote" }).dblclick();
+}
+
+const failingRequests = "sharded-redis/failing-requests";
+
+test("a phone has one vote after reloads, another lecture and a stray key", async (t) => {
+  const { give, newPhone, newProjector, problems } = await hall(t);
+  let lecture = await give(failingRequests);
+  const [phone, silent, projector] = [await newPhone(), await newPhone(1280), await newProjector(lecture)];
+  lecture.press("\r\r");
+  await predict(phone, "20");
+  await shows(projector, /is open: 1 vote/);
+  await lecture.quit();
+  await shows(silent, /The lecture is over/);
+
+  lecture = await give("rate-limiting/refused");
+  lecture.press("\r\r");
+  await shows(phone, /You have not voted yet/);
+  await phone.reload();
+  await predict(phone, "70");
+  await shows(phone, /Your vote has arrived: 70/);
+  await lecture.quit();
+  await shows(silent, /The lecture is over/);
+
+  lecture = await give(failingRequests, ["\x1b[6~\r", "n\r"]);
+  await shows(phone, /You have joined/);
+  await lecture.quit();
+  await shows(silent, /The lecture is over/);
+
+  const statuses = [];
+  silent.on("response", (response) => statuses.push(response.status()));
+  await silent.clock.install(); // so that the phone gets only one more turn
+  await silent.waitForEvent("requestfailed");
+  await silent.clock.pauseAt(Date.now() + 60_000);
+  lecture = await give(failingRequests, ["y\r"]);
+  await silent.clock.runFor(1000);
+  await shows(silent, /The vote is open. You have not voted yet/);
+  assert.ok(statuses.includes(403), "the resumed lecture has not known this phone");
+  await silent.screenshot({ path: `${pictures}/resumed-phone-1280.png` });
+
+  await shows(phone, /Your vote has arrived: 20 %/);
+  await phone.reload();
+  await predict(phone, "30");
+  await shows(phone, /Your vote has arrived: 30 %/);
+  lecture.press("s");
+  await shows(projector, /first vote: 1 vote 30 %/);
+  assert.deepEqual(problems, []);
+});
+
+test("a late vote does not hide the round that is open, and one after the answer is kept apart", async (t) => {
+  const { give, newPhone, newProjector, problems } = await hall(t);
+  const lecture = await give(failingRequests);
+  const [phone, projector] = [await newPhone(), await newProjector(lecture)];
+  lecture.press("\r\r");
+  await shows(phone, /You have not voted yet/);
+  await others(lecture.address, { 33: 1 });
+  await phone.context().setOffline(true);
+  await predict(phone, "20");
+  lecture.press("sv");
+  await shows(projector, /second vote is open: 0 votes/);
+  await phone.context().setOffline(false);
+  await shows(phone, /second vote[^]*The vote is open. You have not voted yet. Your last vote came too late/);
+  await inspect(phone, "late-phone");
+
+  await predict(phone, "20");
+  await others(lecture.address, { 80: 1 });
+  await shows(phone, /Your vote has arrived: 20 %. You can still change it.\s*$/);
+  lecture.press("p");
+  await shows(projector, /room.s median: 50 %/);
+  lecture.press("v");
+  await shows(phone, /vote after the answer/);
+  await predict(phone, "44");
+  await shows(projector, /after the answer is open: 1 vote/);
+  lecture.press("s\r\r");
+  await shows(projector, /second vote: 0 of 2 right[^]*Equally common/);
+  await projector.screenshot({ path: `${pictures}/tie-projector.png` });
+  await phone.reload();
+  await shows(phone, /second vote, 20 %, was too low. Your vote after the answer, 44 %, was close enough/);
+  await inspect(phone, "after-the-answer-phone");
+  lecture.press("\r");
+  await shows(projector, /vote after the answer: 1 of 1 right/);
+  await projector.screenshot({ path: `${pictures}/after-the-answer-projector.png` });
+  assert.deepEqual(problems, []);
+});
+
+test("phones get a result together with the projector, and from the same source", async (t) => {
+  const { give, newPhone, newProjector, problems } = await hall(t);
+  const lecture = await give("sharded-redis/when-it-dies");
+  const [phone, projector] = [await newPhone(), await newProjector(lecture)];
+  lecture.press("\r\r");
+  await phone.getByRole("button", { name: "no response" }).dblclick();
+  await shows(projector, /is open: 1 vote/);
+  lecture.press("pj");
+  await shows(projector, /Predict on your phone/);
+  await phone.waitForTimeout(17_000); // longer than any recording
+  await shows(phone, /The vote is closed/);
+
+  lecture.press("\r");
+  await shows(projector, /From a recording/);
+  await shows(phone, /A recorded run measured/);
+  await inspect(phone, "choice-phone");
+  assert.deepEqual(problems, []);
+});
+
+test("the projector continues after a quit on the first slide, and its hint covers nothing", async (t) => {
+  const { give, newProjector, problems } = await hall(t);
+  let lecture = await give("retry-storm");
+  const projector = await newProjector(lecture);
+  for (const keys of ["", "\r"]) {
+    lecture.press(keys);
+    await lecture.quit();
+    await shows(projector, /this page continues/);
+    lecture = await give("retry-storm");
+    await shows(projector, /Predict on your phone/);
+  }
+
+  lecture.press("\rnnn");
+  await shows(projector, /calculated, no budget/);
+  for (const [width, height] of [[360, 720], [1280, 720], [1920, 1080]]) {
+    await projector.setViewportSize({ width, height });
+    const [slide, hint] = [await projector.locator("svg").boundingBox(), await projector.locator("#clicker").boundingBox()];
+    assert.ok(slide.y + slide.height <= hint.y && hint.y + hint.height <= height, `at ${width} px`);
+    await inspect(projector, `curve-projector-${width}`);
+  }
+  assert.deepEqual(problems, []);
+});

@@ -63,6 +63,22 @@ func (p *votingPhone) send(ctx context.Context, method, path, body string) error
 	return err
 }
 
+// runsUntilMeasured runs the lab for the question on display. A busy machine can spoil a measurement. The lecture then
+// reports that it has no result, and its lecturer tries again.
+func (s *screen) runsUntilMeasured() {
+	for range 3 {
+		s.press("r")
+		s.sees("LIVE")
+		s.seesWithin(5*time.Minute, "From the live lab|has given no result")
+		frame := s.frame(24, 80)
+		if strings.Contains(frame, "From the live lab") {
+			return
+		}
+		s.t.Log(frame)
+	}
+	s.t.Fatal("the lab has given no result three times")
+}
+
 // bench/lecture.sh runs this test, and judges the times that it logs.
 func TestAHallVotesAtOnceAndTheLabDecides(t *testing.T) {
 	voters, err := strconv.Atoi(cmp.Or(os.Getenv("DDSCTL_LECTURE_VOTERS"), "500"))
@@ -109,8 +125,8 @@ func TestAHallVotesAtOnceAndTheLabDecides(t *testing.T) {
 	voted := time.Now()
 	s.waitFor(fmt.Sprintf("is open: %d votes", voters))
 	counted := time.Since(voted)
-	s.press("sr")
-	require.True(t, s.shows("From the live lab|no result", 5*time.Minute))
+	s.press("s")
+	s.runsUntilMeasured()
 	s.press("\r")
 	s.seesWithin(10*time.Second, "The lab measured", fmt.Sprintf("first vote: %d of %d right", voters/2, voters))
 	following.Wait()
@@ -144,5 +160,22 @@ func TestALectureSolvesATaskAndGivesABorrowedLabBack(t *testing.T) {
 	require.Zero(t, s.end())
 	again, _ := u.run("lab", "up", folder, "-o", "json")
 	assert.Contains(t, again, `"changed": false`)
+	u.run("lab", "down", u.name)
+}
+
+func TestALectureThatIsEndedWhileAStoppedLabStartsReportsNoError(t *testing.T) {
+	u := newUser(t, "interrupted")
+	u.env = append(u.env, "XDG_STATE_HOME="+t.TempDir())
+	folder := u.lecturersLab()
+	u.run("lab", "up", folder)
+
+	for _, cue := range []string{"students vote at", "The lab is starting"} {
+		u.stopContainers()
+		s := u.screen(24, 80, noColor, "lecture", folder, "--listen", "127.0.0.1:0")
+		s.waitFor(cue)
+		s.press("qq")
+		require.Zero(t, s.end(), s.all())
+	}
+	u.run("lab", "up", folder)
 	u.run("lab", "down", u.name)
 }

@@ -1,9 +1,12 @@
 package console
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/console/exit"
@@ -25,31 +28,72 @@ func CannotAsk(instead string) error {
 	return exit.AsUsage(hint.Wrap(err, "%s", instead))
 }
 
-// Confirm asks the user for confirmation on the terminal. Anything but "y" or "yes" means no. If it cannot ask, it
-// returns CannotAsk(instead).
+// The answers that all questions share.
+const (
+	KeyEnter = ""
+	KeyYes   = "y"
+	KeyNo    = "n"
+	KeyStop  = "q"
+)
+
+// spelledOut has the words that can be typed instead of a key.
+var spelledOut = map[string]string{"yes": KeyYes, "no": KeyNo, "quit": KeyStop, "exit": KeyStop}
+
+// Confirm asks the user for confirmation on the terminal. Enter alone and the end of the input mean no. If it cannot
+// ask, it returns CannotAsk(instead).
 func (c *Console) Confirm(ctx context.Context, question, instead string) (agreed bool, err error) {
 	if !c.CanAsk() {
 		return false, CannotAsk(instead)
 	}
 
-	_, _ = fmt.Fprintf(c.Stderr, "%s [y/N] ", question)
-	line, _ := c.ReadLine(ctx) // the end of the input means no
-	return isYes(line), ctx.Err()
+	key, _ := c.Choose(ctx, question+" [y/N] ", KeyYes, KeyNo)
+	return key == KeyYes, ctx.Err()
 }
 
 // Propose is like Confirm for something harmless: Enter alone means yes. Ctrl-C and the end of the input mean no.
 func (c *Console) Propose(ctx context.Context, question string) bool {
-	_, _ = fmt.Fprintf(c.Stderr, "%s [Y/n] ", question)
-	line, err := c.ReadLine(ctx)
-	if err != nil {
-		_, _ = fmt.Fprintln(c.Stderr) // the user has not ended the line
-		return false
-	}
-
-	return strings.TrimSpace(line) == "" || isYes(line)
+	key, err := c.Choose(ctx, question+" [Y/n] ", KeyYes, KeyNo)
+	return err == nil && key != KeyNo
 }
 
-func isYes(line string) bool {
-	answer := strings.ToLower(strings.TrimSpace(line))
-	return answer == "y" || answer == "yes"
+// Choose shows a prompt on stderr until the answer is KeyEnter or one of the keys, which are in lower case. It returns
+// an error after Ctrl-C and at the end of the input.
+func (c *Console) Choose(ctx context.Context, prompt string, keys ...string) (string, error) {
+	ask := func() (string, error) {
+		_, _ = io.WriteString(c.Stderr, prompt)
+		line, err := c.ReadLine(ctx)
+		if err != nil {
+			_, _ = fmt.Fprintln(c.Stderr) // the user has not ended the line
+		}
+		return line, err
+	}
+	return askUntilUnderstood(ask, c.Say, keys)
+}
+
+// AskKey is like Choose for the prompts of the course, which appear where those of Ask do.
+func (c *Console) AskKey(ctx context.Context, prompt string, keys ...string) (string, error) {
+	return askUntilUnderstood(func() (string, error) { return c.Ask(ctx, prompt) }, c.Tell, keys)
+}
+
+// AskToContinue reports whether the learner goes on. Ctrl-C and the end of the input are errors.
+func (c *Console) AskToContinue(ctx context.Context) (bool, error) {
+	key, err := c.AskKey(ctx, "[Enter: continue, q: stop] ", KeyStop)
+	return err == nil && key == KeyEnter, err
+}
+
+// askUntilUnderstood never guesses what an unknown answer means, because that can be a stray key.
+func askUntilUnderstood(ask func() (string, error), say func(string, ...any), keys []string) (string, error) {
+	for {
+		line, err := ask()
+		if err != nil {
+			return "", err
+		}
+
+		key := strings.ToLower(strings.TrimSpace(line))
+		key = cmp.Or(spelledOut[key], key)
+		if key == KeyEnter || slices.Contains(keys, key) {
+			return key, nil
+		}
+		say("Press Enter, or type one of these first: %s.", strings.Join(keys, ", "))
+	}
 }

@@ -38,7 +38,7 @@ const (
 	lecturersKeys = `| r | run the live lab |
 | a | give the author's answer, without a measurement |
 | s | close the vote, and show the room's answers |
-| v | vote again, also after the answer |
+| v | vote again; votes after the answer are counted separately |
 | j | show the QR code; an open vote stays open |
 | w | export the votes as a CSV file |
 `
@@ -46,6 +46,7 @@ const (
 
 func (l *lecture) coverWith(c cover) {
 	l.cover = c
+	l.pastEnd = l.pastEnd && c == farewell
 	l.coverPage = 0
 	l.cursor = max(0, slices.Index(l.entries(c), l.At))
 }
@@ -135,6 +136,8 @@ func (l *lecture) coverBody() slide.Block {
 		return l.menu("**Demonstrations and solutions.** They can give away the answer to a question.")
 	case l.cover == farewell && l.alone:
 		return slide.Stack(l.review(), slide.Text(l.aloneFarewell()))
+	case l.cover == farewell && l.isComplete():
+		return slide.Stack(slide.Text("**End the lecture?** It is complete, so it will not be resumed."), l.review())
 	case l.cover == farewell:
 		return slide.Stack(slide.Text("**End the lecture?** The same command resumes it, with all votes."), l.review())
 	}
@@ -167,7 +170,7 @@ func (l *lecture) review() (b slide.Block) {
 	for _, it := range l.items {
 		var rounds []string
 		for _, votes := range l.hall.Votes(it.question) {
-			if r := it.result(); r != nil && votes.Total() > 0 {
+			if r := it.Outcome.Result; r != nil && votes.Total() > 0 {
 				rounds = append(rounds, fmt.Sprintf("%d of %d", r.Mistakes(votes)[""], votes.Total()))
 			}
 		}
@@ -177,7 +180,7 @@ func (l *lecture) review() (b slide.Block) {
 
 		score := strings.Join(rounds, ", then ") + " right"
 		if l.alone {
-			score = it.result().Verdict(l.prediction(it))
+			score = it.Outcome.Result.Verdict(l.prediction(it))
 		}
 		b = append(b, slide.Text(fmt.Sprintf("%s: **%s**", it.Title, score))...)
 	}

@@ -1,6 +1,8 @@
 package lecture
 
 import (
+	"slices"
+
 	"github.com/ddsctl/ddsctl/internal/learn/recording/builtin"
 	"github.com/ddsctl/ddsctl/internal/lecture/poll"
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
@@ -33,6 +35,8 @@ type progress struct {
 	stage
 	Outcome outcome `json:"outcome,omitzero"`
 	Problem string  `json:"problem,omitempty"` // why its last run gave no result
+	// Earlier has the statements of the results that the room has seen before the present one.
+	Earlier []string `json:"earlier,omitempty"`
 }
 
 // item is the lab's diagram, a question, a task with its solution, a demonstration, or a curve.
@@ -48,7 +52,7 @@ type item struct {
 	question *poll.Question // nil unless the room votes
 	known    *poll.Result   // the author's answer to it, or nil
 	fixes    *item          // the question whose problem this item solves, or nil
-	change   slide.Block    // the solution of a task
+	change   []slide.Block  // the solution of a task
 	idea     string         // one sentence about that solution
 	demo     *lesson.Step   // what the lab plays for it, or nil
 	scene    moment.Step    // of the demo
@@ -173,6 +177,19 @@ func (it *item) isVoting() bool { return it.isQuestion() && it.Phase == open }
 
 // isAnswered reports whether the room has seen the answer to a question, even if the lecturer has gone back since.
 func (it *item) isAnswered() bool { return it.Outcome.Result != nil }
+
+// show replaces the item's outcome. The right choice is credited to the run that shows it, if there is one.
+func (it *item) show(o outcome) {
+	if r := o.Result; r != nil && r.Options != nil && o.Source != "" {
+		o.Result = new(*r)
+		o.Result.Source = o.Source
+	}
+
+	if seen := it.Outcome.Result; seen != nil && o.Result != nil && seen.Statement() != o.Result.Statement() {
+		it.Earlier = append(slices.Clip(it.Earlier), seen.Statement())
+	}
+	it.Outcome = o
+}
 
 // result returns the answer to a question once the room may know it, and nil otherwise.
 func (it *item) result() *poll.Result {

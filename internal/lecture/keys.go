@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/lecture/poll"
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
 )
 
@@ -92,6 +93,7 @@ func (l *lecture) offerSteps(ctx context.Context, all *actions) {
 	unanswered := it.isQuestion() && it.Phase != resolved
 	canReplay := l.recordedStep(it) != nil
 	canReveal := unanswered && it.known != nil
+	canVoteAgain := it.isQuestion() && idle && !it.isVoting() && !(l.alone && it.isAnswered())
 	hasVotes := l.hall.Votes(it.question)[0].Total() > 0
 	replay := func() { l.replay(it) }
 	demonstrate := func() { l.demonstrate(ctx, it) }
@@ -104,7 +106,7 @@ func (l *lecture) offerSteps(ctx context.Context, all *actions) {
 		all.offer(canReplay && l.run.source == live, "p", "recording", replay)
 	case it.Phase == resolved:
 		all.offer(true, "n", l.nextLabel(), l.next)
-	case it.isVoting() && it.Round == 0 && !l.alone:
+	case it.isVoting() && it.Round != 1 && !l.alone:
 		all.offer(true, "s", "close the vote", closeVote)
 	case it.isAnswered(), it.Outcome.Source != "":
 		all.offer(true, enter, "show the result", func() { l.turn(resolved) })
@@ -124,7 +126,7 @@ func (l *lecture) offerSteps(ctx context.Context, all *actions) {
 	all.offer(canReplay && idle, "p", "", replay)
 	all.offer(canReveal, "a", "", reveal)
 	all.offer(it.isVoting() && !l.alone, "s", "", closeVote)
-	all.offer(it.isQuestion() && idle && !it.isVoting(), "v", "", l.vote)
+	all.offer(canVoteAgain, "v", "", l.vote)
 }
 
 func (l *lecture) nextLabel() string {
@@ -187,7 +189,7 @@ func (l *lecture) watching() bool { return l.run != nil && l.cover == uncovered 
 
 func (l *lecture) hasJustOpened() bool {
 	it := l.item()
-	isEmpty := it.isVoting() && l.hall.Votes(it.question)[it.Round].Total() == 0
+	isEmpty := it.isVoting() && l.hall.VotesIn(it.question, it.Round).Total() == 0
 	return isEmpty && l.cover == uncovered && l.now().Sub(l.stepped) < doublePress
 }
 
@@ -206,9 +208,13 @@ func (l *lecture) keys(ctx context.Context) (keys []slide.Key) {
 	return keys
 }
 
-// vote opens the first round until it has votes, and the second one after that.
+// vote opens the first round until it has votes, and the second one after that. Once the room knows the answer, it opens
+// a round that leaves both as they are.
 func (l *lecture) vote() {
-	if it := l.item(); !l.alone {
+	switch it := l.item(); {
+	case it.isAnswered():
+		it.Round = poll.AfterAnswer
+	case !l.alone:
 		it.Round = min(1, l.hall.Votes(it.question)[0].Total())
 	}
 	l.turn(open)
@@ -218,8 +224,10 @@ func (l *lecture) vote() {
 func (l *lecture) reveal(ctx context.Context) {
 	l.stop()
 	it := l.item()
-	it.Outcome.Result = cmp.Or(it.Outcome.Result, it.known)
-	it.Outcome.addRecordedTable(ctx, it)
+	o := it.Outcome
+	o.Result = cmp.Or(o.Result, it.known)
+	o.addRecordedTable(ctx, it)
+	it.show(o)
 	l.turn(resolved)
 }
 

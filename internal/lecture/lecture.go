@@ -52,6 +52,7 @@ type lecture struct {
 	changes int
 	saver   *saver // nil if nothing is saved
 	ended   bool
+	pastEnd bool // the farewell is on display because no slide is left
 
 	nextLab  string // what a learner alone can watch afterwards, or ""
 	finished bool   // the last slide was reached
@@ -164,6 +165,7 @@ func (l *lecture) hold(ctx context.Context, con *console.Console, o Options) err
 	if problem := l.saver.problem(); problem != "" {
 		con.Warn(problem)
 	}
+	l.keepVotesIfComplete(con)
 	l.working.Wait()
 	return err
 }

@@ -56,7 +56,7 @@ func (l *lecture) conclude(ctx context.Context, it *item, r recording.Recording,
 	switch {
 	case err == nil:
 		l.illustrate(ctx, it, &o)
-		it.Outcome = o
+		it.show(o)
 		l.turn(resolved)
 	case it.Phase == resolved:
 		l.notice = "? That run gave no result, so this is still the earlier one."

@@ -1,12 +1,9 @@
 package lecture
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -14,14 +11,10 @@ import (
 
 	"github.com/adrg/xdg"
 
-	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/lecture/poll"
 	"github.com/ddsctl/ddsctl/internal/lecture/web"
-	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
-
-// sameSitting is how long resuming is the default. After that, the saved lecture was probably a rehearsal.
-const sameSitting = 3 * time.Hour
 
 // savedLecture is the file from which a lecture resumes.
 type savedLecture struct {
@@ -34,6 +27,9 @@ type savedLecture struct {
 	History   []checkpoint `json:"history"`
 	Items     []progress   `json:"items"`
 	Ballots   web.Ballots  `json:"ballots"`
+	Complete  *bool        `json:"complete,omitempty"` // earlier versions have not stored it
+
+	file string // from which it was loaded
 }
 
 // file returns where the lecture is saved.
@@ -106,10 +102,10 @@ func (s *savedLecture) rearrange(places []int, count int) {
 	}
 }
 
-// save hands the lecture to the saver if it has changed. Before its first step, there is nothing to resume.
+// save hands the lecture to the saver if it has changed.
 func (l *lecture) save() {
 	revision := l.changes + l.hall.Received()
-	if l.saver == nil || revision == l.saver.revision || (l.stepped.IsZero() && len(l.history) == 0) {
+	if l.saver == nil || revision == l.saver.revision {
 		return
 	}
 
@@ -117,6 +113,7 @@ func (l *lecture) save() {
 		Outline: l.outline(), Time: l.now(), Endpoints: l.endpoints,
 		OwnsLab: slices.Contains(l.owned, l.parts[0].lab.Project.Name), Owned: l.owned,
 		Position: l.position, History: slices.Clone(l.history), Ballots: l.hall.Ballots(),
+		Complete: new(l.ended && l.isComplete()),
 	}
 	for _, it := range l.items {
 		s.Items = append(s.Items, it.progress)
@@ -124,9 +121,10 @@ func (l *lecture) save() {
 	l.saver.put(s, revision)
 }
 
-// load reads the saved lecture, and checks that it fits this one.
-func (l *lecture) load() (s savedLecture, err error) {
-	text, err := userfile.ReadRegular(l.file(), userfile.Data)
+// load reads a saved lecture, and checks that it fits this one.
+func (l *lecture) load(file string) (s savedLecture, err error) {
+	s.file = file
+	text, err := userfile.ReadRegular(file, userfile.Data)
 	if err != nil {
 		return s, err
 	}
@@ -146,7 +144,7 @@ func (l *lecture) load() (s savedLecture, err error) {
 		}
 	}
 	for _, c := range all {
-		if min(c.At, c.From, c.Page, c.Round) < 0 || max(c.At, c.From) >= len(places) || c.Round > 1 {
+		if min(c.At, c.From, c.Page, c.Round) < 0 || max(c.At, c.From) >= len(places) || c.Round > poll.AfterAnswer {
 			return s, errDamaged
 		}
 	}
@@ -170,49 +168,12 @@ func (l *lecture) resume(s savedLecture) {
 		if r := it.Outcome.Result; r != nil {
 			r.Question = it.question
 		}
-	}
-}
 
-// offerToResume continues a saved lecture if the lecturer wants that. Otherwise its votes are kept in another file.
-func (l *lecture) offerToResume(ctx context.Context, con *console.Console) error {
-	s, err := l.load()
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	if err != nil {
-		con.Warn(fmt.Sprintf("the last lecture cannot be resumed: %v", err))
-		l.setAside(con)
-		return nil
-	}
-
-	l.owned = s.Owned
-	if s.OwnsLab {
-		l.owned = append(l.owned, l.parts[0].lab.Project.Name)
-	}
-	con.Say("the lecture of %s stopped at %q, with %s.", s.Time.Local().Format("2 January, 15:04"),
-		l.items[s.Position.At].Title, plural.Count(len(s.Ballots.Votes), "voter"))
-
-	const question = "Resume it at the same addresses?"
-	var agreed bool
-	if l.now().Sub(s.Time) < sameSitting {
-		agreed = con.Propose(ctx, question)
-	} else if agreed, err = con.Confirm(ctx, question, "run the lecture without redirecting it"); err != nil {
-		return err
-	}
-
-	switch {
-	case agreed:
-		l.resume(s)
-	case ctx.Err() == nil && len(s.Ballots.Votes) > 0:
-		l.setAside(con)
-	}
-	return ctx.Err()
-}
-
-// setAside keeps the saved lecture from being overwritten.
-func (l *lecture) setAside(con *console.Console) {
-	name := l.file() + "." + l.now().Format(fileTime)
-	if os.Rename(l.file(), name) == nil { // otherwise it cannot be replaced either, and the slides say so
-		con.Say("its votes are kept in %s", name)
+		// Earlier versions have credited every choice to the author, and reopened a round after the answer.
+		it.show(it.Outcome)
+		it.Earlier = s.Items[i].Earlier
+		if it.isVoting() && it.isAnswered() {
+			it.Round = poll.AfterAnswer
+		}
 	}
 }

@@ -79,6 +79,19 @@ func (l *lecture) next() {
 	}
 	l.finished = true
 	l.coverWith(farewell)
+	l.pastEnd = true
+}
+
+// isComplete reports whether the lecture has run to its end, and no vote still waits for its answer.
+func (l *lecture) isComplete() bool {
+	awaitsAnswer := func(it *item) bool { return !it.isAnswered() && len(l.hall.Votes(it.question).Held()) > 0 }
+	if _, goesOn := l.following(); goesOn || slices.ContainsFunc(l.items, awaitsAnswer) {
+		return false
+	}
+
+	it := l.item()
+	isOnLastSlide := (it.Phase == resolved || it.curve != nil) && l.Page+1 >= len(l.itemPages())
+	return l.pastEnd || isOnLastSlide
 }
 
 // turn changes the phase of the item on display.

@@ -105,10 +105,11 @@ func (l *lecture) advance(ctx context.Context) {
 	l.save()
 }
 
-// follow draws the demonstration if it has news, and concludes the item when it is over.
+// follow draws the demonstration if it has news, and concludes the item when it is over. Behind a cover, the
+// result waits, so that no phone shows it before the projector does.
 func (l *lecture) follow(ctx context.Context) {
 	run, it := l.run, l.item()
-	if run == nil {
+	if !l.watching() {
 		return
 	}
 	r, done, err := run.progress()

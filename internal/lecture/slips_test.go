@@ -42,7 +42,7 @@ func TestAVoteThatWasClosedTooEarlyGoesOn(t *testing.T) {
 	}
 }
 
-func TestOnlyVReopensAVoteWhoseAnswerIsKnown(t *testing.T) {
+func TestOnlyVOpensAVoteOnceTheAnswerIsKnown(t *testing.T) {
 	r := roomAt(t, "failing-requests")
 	r.votes(3, "33")
 	late := r.join()
@@ -50,7 +50,7 @@ func TestOnlyVReopensAVoteWhoseAnswerIsKnown(t *testing.T) {
 	for _, keys := range [][]string{{"a", back}, {back, enter}, {enter, back}} {
 		r.keys(keys...)
 		assert.Regexp(t, "^409 .*closed", late.vote("44"), keys)
-		r.shows(`What\s+percentage`, "first vote: 3 votes", "v reopens it", "Enter show the result")
+		r.shows(`What\s+percentage`, "first vote: 3 votes", "v opens a separate one", "Enter show the result")
 	}
 
 	r.keys("v")
@@ -108,6 +108,10 @@ func useTemporaryState(t *testing.T) {
 // saveForTest saves the lecture in a temporary state folder.
 func (r *room) saveForTest() {
 	useTemporaryState(r.t)
+	r.saveNow()
+}
+
+func (r *room) saveNow() {
 	r.saver = newSaver(r.file())
 	r.save()
 	r.saver.close()

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/internal/learn/offtask"
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/guidetext"
@@ -16,8 +15,8 @@ type editedFiles struct {
 	texts map[string]string // of the files that have changed
 }
 
-// apply adds a solution. It returns its commands, and the whole lines that it changes.
-func (f editedFiles) apply(s labs.ModelSolution) (b slide.Block) {
+// apply adds a solution. It returns the hunks of its changes, and its commands.
+func (f editedFiles) apply(s labs.ModelSolution) (blocks []slide.Block) {
 	for _, round := range s.Rounds() {
 		before := map[string]string{}
 		for _, edit := range round.Edits {
@@ -29,11 +28,11 @@ func (f editedFiles) apply(s labs.ModelSolution) (b slide.Block) {
 		}
 
 		for _, name := range slices.Sorted(maps.Keys(before)) {
-			b = slide.Stack(b, slide.Diff(name, offtask.ChangedLines(before[name], f.texts[name])))
+			blocks = append(blocks, slide.Diff(name, before[name], f.texts[name])...)
 		}
-		b = slide.Stack(b, slide.Commands(guidetext.TrimChores(round.Commands)))
+		blocks = append(blocks, slide.Commands(guidetext.TrimChores(round.Commands)))
 	}
-	return b
+	return blocks
 }
 
 func (f editedFiles) read(name string) string {

@@ -97,7 +97,7 @@ var forTheRoom = regexp.MustCompile(`(try|check) \d+ of \d+|restoring the lab|\d
 
 func (l *lecture) status() (string, cell.Ink) {
 	it := l.item()
-	votes := l.hall.Votes(it.question)[it.Round].Total()
+	votes := l.hall.VotesIn(it.question, it.Round).Total()
 	switch {
 	case l.run != nil && l.run.source == live:
 		return l.run.label + "  " + strings.Join(forTheRoom.FindAllString(l.activity(), -1), ", "), cell.Good
@@ -112,11 +112,13 @@ func (l *lecture) status() (string, cell.Ink) {
 	case it.isVoting():
 		return fmt.Sprintf("The %s is open: %s", poll.RoundNames[it.Round], plural.Count(votes, "vote")), cell.Accent
 	case it.Phase == counted && !l.alone && it.isAnswered():
-		return "The vote stays closed, because the room knows the answer. v reopens it.", cell.Dim
+		return "The vote stays closed: the room knows the answer. v opens a separate one.", cell.Dim
 	case it.Phase == counted && !l.alone && votes == 0:
 		return "No votes have arrived. Let us have a show of hands.", cell.Accent
 	case it.Phase == counted && !l.alone && it.Round == 0:
 		return "Find a neighbour with another answer, and convince them.", cell.Accent
+	case it.Phase == open && it.change != nil && len(l.pages()) > 1:
+		return fmt.Sprintf("The change, slide %d/%d", l.Page+1, len(l.pages())), cell.Accent
 	case it.Phase != resolved:
 		return "", cell.Plain
 	case it.Outcome.Source == live:
@@ -129,11 +131,17 @@ func (l *lecture) status() (string, cell.Ink) {
 
 // pages returns the bodies of the cover or the item on display. There is at least one.
 func (l *lecture) pages() []slide.Block {
+	if l.cover != uncovered {
+		return l.coverBody().Pages()
+	}
+	return l.itemPages()
+}
+
+func (l *lecture) itemPages() []slide.Block {
 	it := l.item()
 	votes := l.hall.Votes(it.question)
+	latest := poll.Round{Number: it.Round, Votes: l.hall.VotesIn(it.question, it.Round)}
 	switch {
-	case l.cover != uncovered:
-		return l.coverBody().Pages()
 	case it.isWithheld():
 		return it.homeworkWarning().Pages()
 	case it.isDiagram() && it.reading != nil:
@@ -153,13 +161,15 @@ func (l *lecture) pages() []slide.Block {
 	case it.Phase == undecided:
 		return slide.Stack(slide.Text("**? The lab has given no result.**"), slide.Plain(it.Problem, cell.Warn)).Pages()
 	case !it.isQuestion():
-		return it.introduction().Pages()
+		return slide.Pack(it.introduction()...)
 	case it.isVoting() && !l.alone:
-		return slide.Question(it.question).WithCount(votes[it.Round].Total(), it.Round).Pages()
-	case votes[it.Round].Total() > 0 && !l.alone:
-		return slide.Answers(it.question, votes[:it.Round+1]).Pages()
+		return slide.Question(it.question).WithCount(latest.Total(), it.Round).Pages()
+	case latest.Total() == 0 || l.alone:
+		return slide.Question(it.question).Pages()
+	case it.Round == 1:
+		return slide.Answers(it.question, votes.Held()).Pages()
 	}
-	return slide.Question(it.question).Pages()
+	return slide.Answers(it.question, []poll.Round{latest}).Pages()
 }
 
 // curvePages returns the card of a curve. A learner alone first reads what a lecturer would say about it.
@@ -171,7 +181,7 @@ func (l *lecture) curvePages(it *item) (pages []slide.Block) {
 }
 
 // introduction shows what a solution or a demonstration is about to do. The text of a task is homework.
-func (it *item) introduction() slide.Block {
+func (it *item) introduction() []slide.Block {
 	var problem string
 	if it.fixes != nil {
 		text := it.fixes.Title
@@ -183,11 +193,11 @@ func (it *item) introduction() slide.Block {
 
 	switch {
 	case it.Exercise != nil:
-		return slide.Stack(slide.Text(problem+it.idea), it.change)
+		return append([]slide.Block{slide.Text(problem + it.idea)}, it.change...)
 	case it.fixes != nil:
-		return slide.Text(problem + cmp.Or(poll.SpokenIdea(it.Text), it.Title))
+		return []slide.Block{slide.Text(problem + cmp.Or(poll.SpokenIdea(it.Text), it.Title))}
 	}
-	return slide.Stack(slide.Text(poll.SpokenText(it.Text)), slide.Commands(guidetext.TrimChores(it.Commands)))
+	return []slide.Block{slide.Text(poll.SpokenText(it.Text)), slide.Commands(guidetext.TrimChores(it.Commands))}
 }
 
 // conclusion returns the result card, and then how the room has done. A learner alone gets the explanation instead.
@@ -217,10 +227,14 @@ func (l *lecture) conclusion(it *item, votes poll.Rounds) []slide.Block {
 	if it.isQuestion() && !o.Asks {
 		shown = shown.Below(it.question)
 	}
-	if len(after) == 0 {
-		return shown.Pages()
+	pages := shown.Pages()
+	if len(after) > 0 {
+		pages = append(pages, after.Pages()...)
 	}
-	return append(shown.Pages(), after.Pages()...)
+	if late := l.hall.VotesIn(it.question, poll.AfterAnswer); o.Result != nil && late.Total() > 0 {
+		pages = append(pages, slide.AfterAnswer(o.Result, late).Pages()...)
+	}
+	return pages
 }
 
 // withPrediction adds the median of the last round to the card of a number.
@@ -230,12 +244,11 @@ func (l *lecture) withPrediction(c *card.Card, rounds poll.Rounds) *card.Card {
 		label = "your prediction"
 	}
 
-	for _, votes := range slices.Backward(rounds[:]) {
-		if values := votes.Values(); len(values) > 0 && l.item().question.Options == nil {
-			return c.Predicting(label, poll.Short(values[(len(values)-1)/2]))
-		}
+	held := rounds.Held()
+	if len(held) == 0 || l.item().question.Options != nil {
+		return c
 	}
-	return c
+	return c.Predicting(label, poll.Short(held[len(held)-1].Median()))
 }
 
 // details returns the explanation of a result, the dashboard at its moment, and the output of its commands.

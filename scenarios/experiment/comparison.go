@@ -36,7 +36,7 @@ func (c *Comparison) Card(now time.Time) *card.Card {
 	result := &card.Card{Title: Heading(e, len(c.Measured) == 0), Condition: e.Condition, Sentence: c.sentence(table)}
 
 	// A recorded row keeps its comparison with the recorded control.
-	drawn, recorded := table.Drawn(c.Subject, now), c.Recorded.Drawn(c.Subject, now)
+	drawn, recorded := table.drawnOnCard(c.Subject, now), c.Recorded.drawnOnCard(c.Subject, now)
 	for i, row := range table.Rows() {
 		line := drawn[i]
 		switch {
@@ -53,6 +53,19 @@ func (c *Comparison) Card(now time.Time) *card.Card {
 		result.Table = append(result.Table, line)
 	}
 	return result
+}
+
+// drawnOnCard is like Drawn. On a card, a harm is below its row, so "worse" alone would seem to be about a figure that
+// equals the control's.
+func (t Table) drawnOnCard(marked string, now time.Time) card.Table {
+	drawn := t.Drawn(marked, now)
+	for i, row := range t.Rows() {
+		isOnlyHarm := row.Verdict.Outcome == Harmed && len(row.Verdict.Harms) > 0 && drawn[i].Price == nil
+		if isOnlyHarm && drawn[i].Text == drawn[0].Text {
+			drawn[i].Remark += " elsewhere"
+		}
+	}
+	return drawn
 }
 
 // HasControl reports whether the table has a control that its other rows can be compared with.

@@ -66,7 +66,7 @@ func verdictOf(d format.Candidate) string {
 	case d.Should == format.EffectHarm, pays:
 		return "worse"
 	}
-	return `(no clear difference|worse:\s+\S)` // a guardrail must name its harm
+	return `(no clear difference|worse( elsewhere)?:\s+\S)` // a guardrail must name its harm
 }
 
 func TestTheCardOfAFixShowsWhatTheFixIsAbout(t *testing.T) {

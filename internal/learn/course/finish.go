@@ -3,8 +3,6 @@ package course
 import (
 	"context"
 	"fmt"
-	"slices"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/internal/console"
@@ -17,26 +15,21 @@ import (
 
 // The keys of the last screens. Each has one meaning on all of them.
 const (
-	keyContinue = ""
+	keyContinue = console.KeyEnter
 	keyKeep     = "k"
 	keyWrite    = "w"
-	keyYes      = "y"
-	keyStop     = "q"
+	keyYes      = console.KeyYes
+	keyStop     = console.KeyStop
 )
 
 // askKey asks until the learner enters keyContinue, keyStop or one of the other keys. A closed input and Ctrl-C count
 // as keyStop.
 func (n *navigator) askKey(ctx context.Context, prompt string, others ...string) string {
-	for {
-		line, err := n.ws.Ask(ctx, prompt)
-		switch key := strings.ToLower(strings.TrimSpace(line)); {
-		case err != nil, key == keyStop, key == "quit", key == "exit":
-			return keyStop
-		case key == keyContinue, slices.Contains(others, key):
-			return key
-		}
-		n.ws.Tell("Press Enter, or type one of the keys in the last line first.")
+	key, err := n.ws.AskKey(ctx, prompt, append(others, keyStop)...)
+	if err != nil {
+		return keyStop
 	}
+	return key
 }
 
 // finish shows the last screen of a lesson. It returns the lab to continue with, or "" if the learner stops or has

@@ -3,7 +3,6 @@ package course
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/internal/learn/implement"
@@ -73,13 +72,10 @@ func (n *navigator) folderFor(ctx context.Context, p *implement.Pattern) (implem
 		"": implement.Python, "p": implement.Python, "g": implement.Go, "j": implement.Java, "js": implement.JavaScript,
 		"d": implement.Docker,
 	}
-	for {
-		line, err := n.ws.Ask(ctx, "[Enter: Python, g: Go, j: Java, js: JavaScript, d: any other, by Dockerfile] ")
-		if err != nil {
-			return implement.Folder{}, err
-		}
-		if language, ok := languages[strings.ToLower(strings.TrimSpace(line))]; ok {
-			return implement.StartFolder(p, p.DefaultDir(), language)
-		}
+	const prompt = "[Enter: Python, g: Go, j: Java, js: JavaScript, d: any other, by Dockerfile] "
+	key, err := n.ws.AskKey(ctx, prompt, "p", "g", "j", "js", "d")
+	if err != nil {
+		return implement.Folder{}, err
 	}
+	return implement.StartFolder(p, p.DefaultDir(), languages[key])
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/console"
@@ -117,7 +116,7 @@ func mayReplace(
 
 	con.Say("%s is running %s. It is replaced until the incident ends; nodes that differ lose their data.",
 		running.Name, what)
-	if line, err := con.Ask(ctx, "[Enter: continue, q: stop] "); err != nil || strings.TrimSpace(line) != "" {
+	if goesOn, _ := con.AskToContinue(ctx); !goesOn {
 		return nil, errDeclined
 	}
 	return &back, nil

@@ -187,7 +187,7 @@ func (d *Demonstrator) edit(task string) (err error) {
 func (d *Demonstrator) Close(ctx context.Context) (err error) {
 	d.busy.Lock()
 	defer d.busy.Unlock()
-	t, env := d.tester, d.tester.stage.Env
+	t := d.tester
 	defer t.ws.Close()
 	ctx = context.WithoutCancel(ctx)
 	if t.shell != nil {
@@ -197,10 +197,24 @@ func (d *Demonstrator) Close(ctx context.Context) (err error) {
 		_, failure := t.ws.Down(ctx, d.Borrowed.Name, lifecycle.DownOptions{})
 		err = errors.Join(err, failure)
 	} else if d.claimed && d.Borrowed != nil {
-		if l, missing := env.Find(ctx, d.Borrowed.Name); missing == nil {
-			err = errors.Join(err, env.HealLab(ctx, l), env.Update(ctx, env.Console, d.Borrowed.Again()))
-			err = errors.Join(err, t.stage.Arrange(ctx, nil))
-		}
+		err = errors.Join(err, d.giveBack(ctx))
 	}
 	return errors.Join(err, t.removeLabs(ctx), os.RemoveAll(d.temporary))
+}
+
+// giveBack restores the Borrowed lab. If its start was interrupted, it has no faults, and its helpers may not run yet.
+func (d *Demonstrator) giveBack(ctx context.Context) (err error) {
+	t, env := d.tester, d.tester.stage.Env
+	l, missing := env.Find(ctx, d.Borrowed.Name)
+	hasStarted := t.shell != nil
+	isStopped := l.Condition == workspace.Stopped
+	if missing != nil || (isStopped && !hasStarted) {
+		return nil
+	}
+
+	if hasStarted && !isStopped {
+		err = env.HealLab(ctx, l)
+	}
+	err = errors.Join(err, env.Update(ctx, env.Console, d.Borrowed.Again()))
+	return errors.Join(err, t.stage.Arrange(ctx, nil))
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"strings"
 	"sync"
 
 	"github.com/ddsctl/ddsctl/internal/class/handout"
@@ -137,8 +136,8 @@ func (d *labDriver) mayRepair(ctx context.Context) error {
 	if err := d.Show(text); err != nil {
 		return err
 	}
-	line, err := d.Ask(ctx, "[Enter: continue, q: stop] ")
-	if err == nil && strings.TrimSpace(line) != "" {
+	goesOn, err := d.ws.AskToContinue(ctx)
+	if err == nil && !goesOn {
 		err = lesson.ErrStopped
 	}
 	return err

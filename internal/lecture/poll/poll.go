@@ -94,20 +94,40 @@ func (v Votes) Sorted() []string {
 	})
 }
 
-// Values returns the number of every vote, in ascending order.
-func (v Votes) Values() (values []float64) {
+// Median returns the median of some numbers: the middle one, or the mean of the two in the middle. v is not empty.
+func (v Votes) Median() float64 {
+	var values []float64
 	for vote, count := range v {
 		values = append(values, slices.Repeat([]float64{Value(vote)}, count)...)
 	}
 	slices.Sort(values)
-	return values
+	return values[(len(values)-1)/2]/2 + values[len(values)/2]/2
 }
 
-// Rounds are the votes before and after the discussion.
+// Rounds are the predictions: the votes before and after the discussion.
 type Rounds [2]Votes
 
-// RoundNames are the names of the Rounds.
-var RoundNames = [2]string{"first vote", "second vote"}
+// AfterAnswer is the number of the round that is held when the room knows the answer. Its votes are no predictions.
+const AfterAnswer = len(Rounds{})
+
+// RoundNames are the names of the rounds, by their numbers.
+var RoundNames = [...]string{"first vote", "second vote", AfterAnswer: "vote after the answer"}
+
+// Round is a round with its votes.
+type Round struct {
+	Number int
+	Votes
+}
+
+// Held returns the rounds that have votes.
+func (r Rounds) Held() (held []Round) {
+	for number, votes := range r {
+		if votes.Total() > 0 {
+			held = append(held, Round{number, votes})
+		}
+	}
+	return held
+}
 
 // Source is where a result comes from, as the beginning of a sentence that ends with the answer.
 type Source string
@@ -126,6 +146,9 @@ type Result struct {
 	Answer    string      `json:"answer"` // in the form of a vote
 	Near      answer.Span `json:"near"`   // the numbers that are close enough
 }
+
+// Statement returns the answer with its source.
+func (r *Result) Statement() string { return string(r.Source) + " " + r.Spell(r.Answer) }
 
 // Known returns the answer that the author has written down.
 func (q *Question) Known() (*Result, error) {
@@ -232,14 +255,15 @@ func (r *Result) Mistakes(votes Votes) Votes {
 	return counts
 }
 
-// Commonest returns the most frequent mistake of the last round that has one, or "".
-func (r *Result) Commonest(rounds Rounds) string {
+// Commonest returns the most frequent mistake of the last round that has one, or all that are equally frequent.
+func (r *Result) Commonest(rounds Rounds) []string {
 	for _, votes := range slices.Backward(rounds[:]) {
 		counts := r.Mistakes(votes)
 		delete(counts, "")
 		if len(counts) > 0 {
-			return slices.MaxFunc(counts.Sorted(), func(a, b string) int { return counts[a] - counts[b] })
+			most := slices.Max(slices.Collect(maps.Values(counts)))
+			return slices.DeleteFunc(r.PossibleMistakes(), func(mistake string) bool { return counts[mistake] < most })
 		}
 	}
-	return ""
+	return nil
 }

@@ -15,7 +15,7 @@ var (
 	// checkActs matches the grader as the subject of a sentence, but not a health check in the middle of one.
 	checkActs = regexp.MustCompile(`^The check\b`)
 	homework  = regexp.MustCompile(`\bddsctl [a-z]|^(\$ )?curl |^(Ask|Type|Press|Run|Open) |\bthe guide\b|` +
-		`\b(next|last|previous) (task|step|exercise|question)`)
+		`\b(next|last|previous) (task|step|exercise|question)|\bfor you to\b`)
 	secondTry   = regexp.MustCompile(`^(Look|Compare|Count|Divide|Leave|Put|Try|Use) `)
 	sentenceEnd = regexp.MustCompile(`[.?!][)"*]* `)
 	// layout matches a paragraph whose lines must stay: code, a list or a table.

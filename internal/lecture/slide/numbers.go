@@ -17,6 +17,7 @@ const (
 	minBars, maxBars = 7, 11
 	// An answer is frequent if it has one in that many votes of a round.
 	frequentOneIn = 10
+	maxDigits     = 10 // of a number in a label
 )
 
 // group is a range of numbers with the same verdict, and its votes in each round.
@@ -28,27 +29,60 @@ type group struct {
 	votes     [2]int
 }
 
+// key is equal for the votes that always share a bar. That of the right votes is zero.
+type key struct {
+	mistake string
+	value   float64
+}
+
+// keyOf shortens a vote, unless the shorter number would get another verdict. r is nil until the result.
+func keyOf(vote string, r *poll.Result) key {
+	short := poll.Short(poll.Value(vote))
+	if r == nil {
+		return key{value: short}
+	}
+
+	switch mistake := r.Mistake(vote); mistake {
+	case "":
+		return key{}
+	case r.Mistake(fmt.Sprint(short)):
+		return key{mistake, short}
+	default:
+		return key{mistake, poll.Value(vote)}
+	}
+}
+
+// roundInward returns a part of a range whose ends have four digits, or as many more as it takes.
+func roundInward(low, high float64) (from, to float64) {
+	magnitude := math.Floor(math.Log10(max(math.Abs(low), math.Abs(high))))
+	for decimals := max(0, 3-magnitude); decimals <= maxDigits; decimals++ {
+		scale := math.Pow(10, decimals)
+		if from = math.Round(low*scale) / scale; from < low {
+			from = math.Ceil(low*scale) / scale
+		}
+		if to = math.Round(high*scale) / scale; to > high {
+			to = math.Floor(high*scale) / scale
+		}
+		if low <= from && from <= to && to <= high {
+			return from, to
+		}
+	}
+	return low, high
+}
+
 // groupsOf returns at most limit groups, in ascending order. Each answer has its own if there is room, however it was
 // rounded, and rare ones share a group first. r is nil until the result. Then the right answers form one group, even if
 // it is empty.
-func groupsOf(rounds []poll.Votes, r *poll.Result, limit int) []*group {
-	type key struct {
-		mistake string
-		value   float64
-	}
+func groupsOf(rounds []poll.Round, r *poll.Result, limit int) []*group {
 	byAnswer := map[key]*group{}
 	if r != nil {
-		byAnswer[key{}] = &group{low: r.Near.Low, high: r.Near.High, isRight: true}
+		low, high := roundInward(r.Near.Low, r.Near.High)
+		byAnswer[key{}] = &group{low: low, high: high, isRight: true}
 	}
 
 	for round, votes := range rounds {
-		for vote, count := range votes {
-			k := key{value: poll.Short(poll.Value(vote))}
-			if r != nil {
-				if k.mistake = r.Mistake(vote); k.mistake == "" {
-					k = key{}
-				}
-			}
+		for vote, count := range votes.Votes {
+			k := keyOf(vote, r)
 			if byAnswer[k] == nil {
 				byAnswer[k] = &group{low: k.value, high: k.value, mistake: k.mistake}
 			}
@@ -147,8 +181,8 @@ func mergeOnce(groups []*group) []*group {
 }
 
 func (g *group) label(unit string) string {
-	text := fmt.Sprintf("%.6g", poll.Short(g.low))
-	if high := fmt.Sprintf("%.6g", poll.Short(g.high)); high != text {
+	text := fmt.Sprintf("%.*g", maxDigits, g.low)
+	if high := fmt.Sprintf("%.*g", maxDigits, g.high); high != text {
 		text += " to " + high
 	}
 	if g.isRight {
@@ -167,7 +201,7 @@ func shortUnit(n format.Number) string {
 
 // numbers draws the votes on a number, with a bar for each group and round. No bar has both right and wrong votes.
 // r is nil until the result.
-func numbers(n format.Number, rounds []poll.Votes, r *poll.Result, rows int) Block {
+func numbers(n format.Number, rounds []poll.Round, r *poll.Result, rows int) Block {
 	groups := groupsOf(rounds, r, min(max(rows-1, minBars), maxBars))
 	unit := shortUnit(n)
 	left := 0

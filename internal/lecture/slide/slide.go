@@ -95,6 +95,20 @@ func (b Block) Pages() []Block {
 	return append([]Block{b[:Rows]}, b[Rows:].Pages()...)
 }
 
+// Pack distributes blocks over bodies, and divides only a block that is longer than a body. There is at least one.
+func Pack(blocks ...Block) []Block {
+	pages := []Block{nil}
+	for _, b := range blocks {
+		last := len(pages) - 1
+		if both := Stack(pages[last], b); len(both) <= Rows || len(pages[last]) == 0 {
+			pages = append(pages[:last], both.Pages()...)
+		} else {
+			pages = append(pages, b.Pages()...)
+		}
+	}
+	return pages
+}
+
 // Stack puts blocks below each other, with an empty line between them.
 func Stack(blocks ...Block) (all Block) {
 	for _, b := range blocks {

@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
+// roundInks are the inks of the rounds on a slide, from left to right.
 var roundInks = [2]cell.Ink{cell.First, cell.Second}
 
 // indent is the column of a choice's text.
@@ -50,18 +51,19 @@ func option(c format.Choice, r *poll.Result) Block {
 
 // WithCount adds the number of votes in a round in large digits, if there is room.
 func (b Block) WithCount(votes, round int) Block {
-	number := large(votes, roundInks[round])
+	ink := roundInks[round%len(roundInks)] // the vote after the answer is shown alone
+	number := large(votes, ink)
 	free := Rows - len(b) - len(number)
 	if free < 1 {
 		return b
 	}
-	noun := append(Block{nil}, Plain(plural.Form(votes, "vote", "votes"), roundInks[round])...)
+	noun := append(Block{nil}, Plain(plural.Form(votes, "vote", "votes"), ink)...)
 	count := beside(number, number[0].Width()+1, noun)
 	return slices.Concat(b, make(Block, (free+1)/2), beside(nil, (columns-count[1].Width())/2, count))
 }
 
 // Answers shows how the room has voted so far, below the question. No round is empty.
-func Answers(q *poll.Question, rounds []poll.Votes) Block {
+func Answers(q *poll.Question, rounds []poll.Round) Block {
 	text := Text(q.Text)
 	if all := Stack(text, chart(q, rounds, nil, Rows-len(text)-1)); len(all) <= Rows {
 		return all
@@ -70,7 +72,7 @@ func Answers(q *poll.Question, rounds []poll.Votes) Block {
 }
 
 // chart draws the votes, in no more than some rows if it can. r is nil until the result.
-func chart(q *poll.Question, rounds []poll.Votes, r *poll.Result, rows int) Block {
+func chart(q *poll.Question, rounds []poll.Round, r *poll.Result, rows int) Block {
 	if n := q.Predict.Number; n != nil {
 		return numbers(*n, rounds, r, rows)
 	}
@@ -115,17 +117,39 @@ func Answer(r *poll.Result) Block {
 			return option(c, r)
 		}
 	}
-	return plainIn(fmt.Sprint(r.Source, " ", r.Spell(r.Answer)), bold(cell.Good), columns)
+	return plainIn(r.Statement(), bold(cell.Good), columns)
 }
 
-// Result shows which votes were right, and the reply to the commonest mistake. The first round is not empty.
+// Result shows which predictions were right, and the reply to the commonest mistake. The first round is not empty.
 func Result(r *poll.Result, both poll.Rounds) Block {
-	var below Block
-	if mistake := r.Commonest(both); mistake != "" {
-		below = Text(fmt.Sprintf("**The commonest mistake: %s.** %s", mistake, r.Reply(mistake)))
+	mistakes := r.Commonest(both)
+	switch len(mistakes) {
+	case 0:
+		return judged(r, both.Held(), nil)
+	case 1:
+		return judged(r, both.Held(), Text("**The commonest mistake: "+mistakes[0]+".** "+r.Reply(mistakes[0])))
 	}
 
-	rounds := slices.DeleteFunc(both[:], func(v poll.Votes) bool { return v.Total() == 0 })
+	heading := Text("**Equally common mistakes: " + strings.Join(mistakes, ", ") + ".**")
+	replies := slices.Clone(heading)
+	for _, mistake := range mistakes {
+		if reply := r.Reply(mistake); reply != "" {
+			replies = append(replies, Text("**"+mistake+":** "+reply)...)
+		}
+	}
+	if all := judged(r, both.Held(), replies); len(all) <= Rows {
+		return all
+	}
+	return judged(r, both.Held(), heading)
+}
+
+// AfterAnswer shows the votes that came after the answer. There is at least one.
+func AfterAnswer(r *poll.Result, votes poll.Votes) Block {
+	note := Plain("The room knew the answer, so these votes are no predictions.", cell.Dim)
+	return judged(r, []poll.Round{{Number: poll.AfterAnswer, Votes: votes}}, note)
+}
+
+func judged(r *poll.Result, rounds []poll.Round, below Block) Block {
 	above := asked(r.Question)
 	if r.Predict.Number != nil {
 		above = append(above, Answer(r)...)
@@ -136,30 +160,31 @@ func Result(r *poll.Result, both poll.Rounds) Block {
 const legendWidth = len("second vote: 100 of 200 right ")
 
 // legend names the rounds, which share the columns from left on. r is nil until the result.
-func legend(rounds []poll.Votes, r *poll.Result, left int) (b Block) {
+func legend(rounds []poll.Round, r *poll.Result, left int) (b Block) {
 	for i, votes := range rounds {
-		b = beside(b, left+i*((columns-left)/len(rounds)), roundName(i, votes, r))
+		b = beside(b, left+i*((columns-left)/len(rounds)), roundName(votes, r, roundInks[i]))
 	}
 	return b
 }
 
-func roundName(round int, votes poll.Votes, r *poll.Result) Block {
+func roundName(votes poll.Round, r *poll.Result, ink cell.Ink) Block {
 	count := plural.Count(votes.Total(), "vote")
 	if r != nil {
-		count = fmt.Sprintf("%d of %d right", r.Mistakes(votes)[""], votes.Total())
+		count = fmt.Sprintf("%d of %d right", r.Mistakes(votes.Votes)[""], votes.Total())
 	}
-	return plainIn(poll.RoundNames[round]+": "+count, bold(roundInks[round]), columns)
+	return plainIn(poll.RoundNames[votes.Number]+": "+count, bold(ink), columns)
 }
 
 // choices draws each choice with its share of the votes. r is nil until the result.
-func choices(q *poll.Question, rounds []poll.Votes, r *poll.Result, rows int) Block {
+func choices(q *poll.Question, rounds []poll.Round, r *poll.Result, rows int) Block {
 	width := (columns - indent) / len(rounds)
 	var options []Block
 	for _, c := range q.Options {
 		var bars Block
 		for i, votes := range rounds {
-			share := fmt.Sprintf("%3.0f %%", 100*float64(votes[c.Key])/float64(votes.Total()))
-			bars = beside(bars, indent+i*width, bar(votes[c.Key], votes.Total(), share, width, roundInks[i]))
+			count := votes.Votes[c.Key]
+			share := fmt.Sprintf("%3.0f %%", 100*float64(count)/float64(votes.Total()))
+			bars = beside(bars, indent+i*width, bar(count, votes.Total(), share, width, roundInks[i]))
 		}
 		options = append(options, append(option(c, r), bars...))
 	}

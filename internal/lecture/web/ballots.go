@@ -11,8 +11,8 @@ import (
 // Ballots are the votes of a hall, in a form that can be stored.
 type Ballots struct {
 	Hall string `json:"hall"`
-	// Votes has the votes of both rounds, by the voter's cookie and the question's name.
-	Votes map[string]map[string][2]string `json:"votes"`
+	// Votes has the votes of all rounds, by the voter's cookie and the question's name.
+	Votes map[string]map[string]ballot `json:"votes"`
 }
 
 // Ballots returns a copy of all votes.
@@ -20,7 +20,7 @@ func (h *Hall) Ballots() Ballots {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 
-	b := Ballots{Hall: h.id, Votes: map[string]map[string][2]string{}}
+	b := Ballots{Hall: h.id, Votes: map[string]map[string]ballot{}}
 	for cookie, v := range h.voters {
 		if len(v.votes) > 0 {
 			b.Votes[cookie] = maps.Clone(v.votes)
@@ -58,7 +58,7 @@ func (h *Hall) Cast(text string) error {
 func (h *Hall) join(cookie string) *voter {
 	if h.voters[cookie] == nil {
 		h.voters[cookie] = &voter{
-			requests: rate.NewLimiter(requestsPerSecond, requestsAtOnce), votes: map[string][2]string{},
+			requests: rate.NewLimiter(requestsPerSecond, requestsAtOnce), votes: map[string]ballot{},
 		}
 	}
 	return h.voters[cookie]
@@ -79,7 +79,7 @@ func (h *Hall) cast(v *voter, text string) error {
 }
 
 // on returns a voter's votes on a question, which may be nil.
-func (v *voter) on(q *poll.Question) (votes [2]string) {
+func (v *voter) on(q *poll.Question) (votes ballot) {
 	if q == nil {
 		return votes
 	}

@@ -21,7 +21,7 @@ import (
 type Topic struct {
 	Title    string
 	Question *poll.Question // nil between questions
-	Round    int            // an index of poll.Rounds
+	Round    int            // an index of poll.RoundNames
 	Open     bool
 	Result   *poll.Result // nil until the room may know it
 	Over     bool         // the lecturer has ended the lecture
@@ -48,8 +48,15 @@ type Hall struct {
 type voter struct {
 	requests *rate.Limiter
 	seen     time.Time
-	votes    map[string][2]string // by the name of the question
+	votes    map[string]ballot // by the name of the question
+	last     request           // the last vote that was counted
 }
+
+// ballot has a voter's votes on a question, by round.
+type ballot [len(poll.RoundNames)]string
+
+// request is a vote as a phone sends it.
+type request struct{ poll, text string }
 
 // New returns an empty hall.
 func New(now func() time.Time) *Hall {
@@ -84,19 +91,23 @@ func (h *Hall) Show(t Topic) {
 	}
 }
 
-// Votes returns the votes on a question.
+// Votes returns the predictions on a question.
 func (h *Hall) Votes(q *poll.Question) poll.Rounds {
+	return poll.Rounds{h.VotesIn(q, 0), h.VotesIn(q, 1)}
+}
+
+// VotesIn returns the votes of one round.
+func (h *Hall) VotesIn(q *poll.Question, round int) poll.Votes {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	rounds := poll.Rounds{{}, {}}
+
+	votes := poll.Votes{}
 	for _, v := range h.voters {
-		for round, vote := range v.on(q) {
-			if vote != "" {
-				rounds[round][vote]++
-			}
+		if vote := v.on(q)[round]; vote != "" {
+			votes[vote]++
 		}
 	}
-	return rounds
+	return votes
 }
 
 // Present returns the number of phones that have the page open.
@@ -160,7 +171,7 @@ func (h *Hall) viewOf(v *voter) view {
 			continue
 		case round == h.topic.Round:
 			shown.Vote = q.Spell(vote)
-		case round < h.topic.Round:
+		case round == 0:
 			shown.Earlier = q.Spell(vote)
 		}
 		if r != nil {

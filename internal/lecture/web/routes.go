@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"regexp"
 
 	"golang.org/x/time/rate"
 )
@@ -20,6 +21,7 @@ const (
 	maxVoters                         = 50_000
 	maxVoteSize                       = 100 // bytes
 	cookieName                        = "ddsctl-voter"
+	cookieAge                         = 180 * 24 * 60 * 60 // seconds: a lecture can be resumed in a later week of the term
 )
 
 //go:embed page
@@ -109,13 +111,25 @@ func (h *Hall) admit(w http.ResponseWriter, r *http.Request) *reply {
 	if !h.addresses[address].AllowN(h.now(), 1) {
 		return &reply{status: http.StatusTooManyRequests, reason: "too many new voters at this address: reload soon"}
 	}
-	const day = 24 * 60 * 60 // a cookie of the session would end when a phone closes its browser to save memory
-	id := rand.Text()
+
+	id := identityOf(r)
 	h.join(id)
 	http.SetCookie(w, &http.Cookie{
-		Name: cookieName, Value: id, MaxAge: day, HttpOnly: true, SameSite: http.SameSiteLaxMode,
+		Name: cookieName, Value: id, MaxAge: cookieAge, HttpOnly: true, SameSite: http.SameSiteLaxMode,
 	})
 	return nil
+}
+
+// wellFormed matches what rand.Text returns.
+var wellFormed = regexp.MustCompile(`^[A-Z2-7]{26,64}$`)
+
+// identityOf returns the cookie for a browser that joins. It keeps the one from another lecture, which has its votes
+// under that name and may be resumed.
+func identityOf(r *http.Request) string {
+	if cookie, err := r.Cookie(cookieName); err == nil && wellFormed.MatchString(cookie.Value) {
+		return cookie.Value
+	}
+	return rand.Text()
 }
 
 // state answers a phone, which asks every second. Unlike a stream, that passes every proxy, and survives any gap.
@@ -133,13 +147,20 @@ func (h *Hall) state(r *http.Request) reply {
 func (h *Hall) vote(r *http.Request, text string) reply {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if !h.topic.Open || r.URL.Query().Get("poll") != h.common.Poll {
+
+	v, sent := h.voterOf(r), request{r.URL.Query().Get("poll"), text}
+	isOpen := h.topic.Open && sent.poll == h.common.Poll
+	switch {
+	case !isOpen && sent.poll != "" && sent == v.last: // it was in time, and only the response was lost
+		return reply{status: http.StatusOK, view: h.viewOf(v)}
+	case !isOpen:
 		return reply{status: http.StatusConflict, reason: "the vote was already closed"}
 	}
-	v := h.voterOf(r)
+
 	if err := h.cast(v, text); err != nil {
 		return reply{status: http.StatusUnprocessableEntity, reason: err.Error()}
 	}
+	v.last = sent
 	return reply{status: http.StatusOK, view: h.viewOf(v)}
 }
 

@@ -78,7 +78,6 @@ func (f *field) addLines(c Chart) (measured, formulas legend) {
 	clear(f.cells)
 	for _, l := range c.lines(true) {
 		dash := cell.Cell{Rune: formulaDash, Style: cell.In(cell.Dim)}
-		f.trace(l, func(column, row int) { f.addFormulaDot(column, row, dash.Style) })
 		formulas = append(formulas, entry{dash, l.Name})
 	}
 
@@ -88,6 +87,10 @@ func (f *field) addLines(c Chart) (measured, formulas legend) {
 
 		sample := cell.Cell{Rune: markers[i%len(markers)], Style: style.With(cell.Bold)}
 		measured = append(measured, entry{sample, l.Name})
+	}
+
+	for _, l := range c.lines(true) {
+		f.addDashes(l)
 	}
 
 	if both := f.addMarkers(c.lines(false), measured); both != nil {
@@ -171,20 +174,33 @@ func (f *field) trace(l Line, dot func(column, row int)) {
 	}
 }
 
-// addDot adds a dot of a measured line. It replaces the dots of a formula in its cell.
+// addDot adds a dot of a measured line.
 func (f *field) addDot(column, row int, style cell.Style) {
 	at, bits := position{column / 2, row / 4}, dotBits[row%4][column%2]
-	if old, drawn := f.cells[at]; drawn && old.Style.FG != cell.Dim {
+	if old, drawn := f.cells[at]; drawn {
 		bits |= old.Rune - braille
 	}
 	f.cells[at] = cell.Cell{Rune: braille + bits, Style: style}
 }
 
-// addFormulaDot adds at most one dot to a cell, which makes the line dotted.
-func (f *field) addFormulaDot(column, row int, style cell.Style) {
-	at := position{column / 2, row / 4}
-	if _, drawn := f.cells[at]; !drawn && column%2 == 0 {
-		f.cells[at] = cell.Cell{Rune: braille + dotBits[row%4][0], Style: style}
+// addDashes draws a formula in every second cell that it passes. Every second dash interrupts a measured line, which
+// would otherwise hide a formula that it agrees with.
+func (f *field) addDashes(l Line) {
+	var passed []position
+	dots := map[position]rune{}
+	f.trace(l, func(column, row int) {
+		at := position{column / 2, row / 4}
+		if dots[at] == 0 {
+			passed = append(passed, at)
+		}
+		dots[at] |= dotBits[row%4][column%2]
+	})
+
+	for i, at := range passed {
+		_, isTaken := f.cells[at]
+		if i%4 == 0 || (i%2 == 0 && !isTaken) {
+			f.cells[at] = cell.Cell{Rune: braille + dots[at], Style: cell.In(cell.Dim)}
+		}
 	}
 }
 

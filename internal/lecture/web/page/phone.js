@@ -1,12 +1,12 @@
 // One loop sends all requests, so that votes arrive in order. Only the server's word makes a vote "arrived".
 const $ = (id) => document.getElementById(id);
 const interval = 1000;
-const intervalWhenOver = 10000; // the lecturer may still resume
 const timeout = 6000;
 
 let view = {};
 let pending = JSON.parse(sessionStorage.getItem("pending")); // a vote on its way: { poll, text }
-let refusal = "";
+let refusal = ""; // of a vote in the round on display
+let missed = false; // a vote arrived when the lecture had moved on to what is on display
 let connected = true;
 let wake = () => {};
 
@@ -18,6 +18,7 @@ function setPending(vote) {
 function cast(text) {
   setPending({ poll: view.poll, text });
   refusal = "";
+  missed = false;
   showStatus();
   wake();
 }
@@ -48,11 +49,12 @@ function showResult({ source, answer, verdicts = [], reply = "", explanation }) 
 
 function show(next) {
   const moved = next.poll !== view.poll;
-  view = next;
-  if (moved || view.result) {
+  if (moved || next.result || next.open !== view.open) {
     refusal = "";
-    scrollTo(0, 0);
+    missed = false;
   }
+  view = next;
+  if (moved || view.result) scrollTo(0, 0);
   if (moved) showQuestion();
   if (view.result) showResult(view.result);
   $("title").textContent = view.title;
@@ -80,25 +82,35 @@ function status() {
 }
 
 function showStatus() {
-  const [className, textContent] = status();
+  const [kind, text] = status();
+  const [className, textContent] = missed ? ["", `${text} Your last vote came too late for its round.`] : [kind, text];
   if ($("status").textContent !== textContent) Object.assign($("status"), { className, textContent });
+}
+
+// request joins the lecture again if it has been restarted, and does not know this phone.
+async function request(path, options) {
+  const response = await fetch(path, options);
+  if (response.status !== 403) return response;
+  await fetch(".", { signal: options.signal });
+  return fetch(path, options);
 }
 
 // exchange sends the pending vote, or asks for news. It throws if that has to be tried again.
 async function exchange(signal) {
   const vote = pending;
   const response = await (vote
-    ? fetch(`vote?poll=${encodeURIComponent(vote.poll)}`, { method: "PUT", body: vote.text, signal })
-    : fetch(`state?seen=${encodeURIComponent(view.revision ?? "")}`, { signal }));
-  if (response.status === 403) await fetch(".", { signal }); // joins a lecture that was started again
+    ? request(`vote?poll=${encodeURIComponent(vote.poll)}`, { method: "PUT", body: vote.text, signal })
+    : request(`state?seen=${encodeURIComponent(view.revision ?? "")}`, { signal }));
   if (response.status === 200) {
     show(await response.json());
   } else if ([409, 413, 422].includes(response.status)) {
     const reason = (await response.text()).trim();
-    const news = await fetch("state", { signal }); // an earlier try may have arrived, and only its response was lost
-    const before = view.vote;
-    show(await news.json());
-    if (!view.vote || view.vote === before) refusal = reason.replace(/[^?]$/, "$&.");
+    const news = await (await request("state", { signal })).json();
+    const wasTooLate = response.status === 409;
+    if (wasTooLate && news.open && news.poll === vote.poll) return; // the round has been reopened, so the vote is sent again
+    show(news);
+    if (view.poll === vote.poll) refusal = reason.replace(/[^?]$/, "$&.");
+    else missed = wasTooLate;
   } else if (response.status !== 204) {
     throw new Error(response.statusText);
   }
@@ -115,7 +127,7 @@ async function follow() {
     if (connected && pending) continue;
     await new Promise((resolve) => {
       wake = resolve;
-      if (pending || !document.hidden) setTimeout(resolve, view.over ? intervalWhenOver : interval);
+      if (pending || !document.hidden) setTimeout(resolve, interval);
     });
   }
 }
