@@ -346,7 +346,7 @@ test("the projector continues after a quit on the first slide, and its hint cove
     await shows(projector, /Predict on your phone/);
   }
 
-  lecture.press("\rnnn");
+  lecture.press("\rnnnn");
   await shows(projector, /calculated, no budget/);
   for (const [width, height] of [[360, 720], [1280, 720], [1920, 1080]]) {
     await projector.setViewportSize({ width, height });

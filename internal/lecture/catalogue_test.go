@@ -17,8 +17,8 @@ import (
 
 var (
 	// forHomework matches instructions for a learner at a terminal, templates, and a grader's raw output.
-	forHomework = regexp.MustCompile(`(?i:your copy|a copy of the lab|next task|for you to)|The check |lab (init|apply)|` +
-		`\{\{|(?m:^ *([^ +-].*)?\{")|exit code \d`) // a changed line of a program is no JSON output
+	forHomework = regexp.MustCompile(`(?i:your copy|a copy of the lab|next task|for you to)|The check |` +
+		`lab (init|apply)|\{\{|(?m:^ *([^ +-].*)?\{")|exit code \d`) // a changed line is no JSON output
 	metric = regexp.MustCompile(`\d ?(%|/s|ms)`)
 )
 

@@ -51,7 +51,8 @@ func (l *lecture) rowsOf(it *item) (rows [][]string) {
 				verdict = r.Verdict(vote)
 			}
 			rows = append(rows, []string{
-				it.question.Name, name, withText(it.question, vote), strconv.Itoa(votes[vote]), verdict, result, earlier,
+				it.question.Name, name, withText(it.question, vote), strconv.Itoa(votes[vote]),
+				verdict, result, earlier,
 			})
 		}
 	}

@@ -208,8 +208,8 @@ func (l *lecture) keys(ctx context.Context) (keys []slide.Key) {
 	return keys
 }
 
-// vote opens the first round until it has votes, and the second one after that. Once the room knows the answer, it opens
-// a round that leaves both as they are.
+// vote opens the first round until it has votes, and the second one after that. Once the room knows the answer, it
+// opens a round that leaves both as they are.
 func (l *lecture) vote() {
 	switch it := l.item(); {
 	case it.isAnswered():

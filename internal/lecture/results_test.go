@@ -112,7 +112,7 @@ func TestVotesAfterTheAnswerReplaceNoPrediction(t *testing.T) {
 	r.keys(enter, enter)
 	r.shows("first vote: 0 of 1 right +second vote: 0 of 1 right")
 	r.keys(enter)
-	r.shows("vote after the answer: 1 of 1 right", "no predictions")
+	r.shows("vote after the answer: 1 of 1 right", "not predictions")
 	assert.Regexp(t, `,1,10,1,too low.*\n.*,2,20,1,too low.*\n.*,after the answer,43,1,close enough`, r.exported())
 }
 

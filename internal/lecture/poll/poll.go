@@ -107,7 +107,7 @@ func (v Votes) Median() float64 {
 // Rounds are the predictions: the votes before and after the discussion.
 type Rounds [2]Votes
 
-// AfterAnswer is the number of the round that is held when the room knows the answer. Its votes are no predictions.
+// AfterAnswer is the number of the round that is held when the room knows the answer. Its votes are not predictions.
 const AfterAnswer = len(Rounds{})
 
 // RoundNames are the names of the rounds, by their numbers.

@@ -52,7 +52,8 @@ func TestADiffShowsEveryChangedLineOnce(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		var before, after string
 		var changed []string
-		for i, mark := range rapid.SliceOfN(rapid.SampledFrom([]string{"+", "-", " ", " ", ""}), 0, 90).Draw(t, "marks") {
+		marks := rapid.SampledFrom([]string{"+", "-", " ", " ", ""})
+		for i, mark := range rapid.SliceOfN(marks, 0, 90).Draw(t, "marks") {
 			line := fmt.Sprintf("line%d;\n", i)
 			switch mark {
 			case "":

@@ -145,7 +145,7 @@ func Result(r *poll.Result, both poll.Rounds) Block {
 
 // AfterAnswer shows the votes that came after the answer. There is at least one.
 func AfterAnswer(r *poll.Result, votes poll.Votes) Block {
-	note := Plain("The room knew the answer, so these votes are no predictions.", cell.Dim)
+	note := Plain("The room knew the answer, so these votes are not predictions.", cell.Dim)
 	return judged(r, []poll.Round{{Number: poll.AfterAnswer, Votes: votes}}, note)
 }
 

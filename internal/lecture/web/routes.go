@@ -21,7 +21,7 @@ const (
 	maxVoters                         = 50_000
 	maxVoteSize                       = 100 // bytes
 	cookieName                        = "ddsctl-voter"
-	cookieAge                         = 180 * 24 * 60 * 60 // seconds: a lecture can be resumed in a later week of the term
+	cookieAge                         = 180 * 24 * 60 * 60 // seconds; a lecture can be resumed weeks later
 )
 
 //go:embed page

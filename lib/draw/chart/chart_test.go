@@ -73,19 +73,10 @@ func TestNothingIsDrawnBetweenTwoSegments(t *testing.T) {
 func TestAFormulaIsDashedAndStaysVisibleOnAMeasuredLine(t *testing.T) {
 	flat := func(y float64) [][]Point { return [][]Point{{{1, y}, {3, y}}} }
 	c := Chart{Lines: []Line{{Name: "a", Segments: flat(4)}, {Name: "f", Formula: true, Segments: flat(2)}}}
-	assert.Regexp(t, `^┤([⠠⠤] ){30}`, rowOf(t, drawn(80, 12, c), "2"))
+	assert.Regexp(t, `^┤╌{50}`, rowOf(t, drawn(80, 12, c), "2"))
 
 	c.Lines[1].Segments = flat(4)
-	canvas := cell.New(80, 12)
-	Draw(canvas.All(), []Chart{c})
-	dots := map[cell.Ink]int{}
-	for i := range 80 * 12 {
-		if at := canvas.At(i%80, i/80); at.Rune > braille && at.Rune <= braille+0xff {
-			dots[at.Style.FG]++
-		}
-	}
-	assert.Greater(t, dots[cell.Dim], 10)
-	assert.Greater(t, dots[cell.First], 2*dots[cell.Dim])
+	assert.Regexp(t, `^┤●[^ ╌]{2}(╌[^ ╌]{2}){15}`, rowOf(t, drawn(80, 12, c), "4"))
 }
 
 func TestAChartWithoutMeasurementsHasNoAxes(t *testing.T) {

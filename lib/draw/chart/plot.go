@@ -15,7 +15,7 @@ var (
 
 const (
 	overlap     = '◐' // the marker of a cell with points of several lines
-	formulaDash = '╌' // in the legend
+	formulaDash = '╌'
 	braille     = 0x2800
 )
 
@@ -76,11 +76,6 @@ func (c Chart) plot(r cell.Region, rows int, shared *legend) int {
 // addLines replaces the cells of the field, and returns their legends.
 func (f *field) addLines(c Chart) (measured, formulas legend) {
 	clear(f.cells)
-	for _, l := range c.lines(true) {
-		dash := cell.Cell{Rune: formulaDash, Style: cell.In(cell.Dim)}
-		formulas = append(formulas, entry{dash, l.Name})
-	}
-
 	for i, l := range c.lines(false) {
 		style := cell.In(inks[i%len(inks)])
 		f.trace(l, func(column, row int) { f.addDot(column, row, style) })
@@ -90,7 +85,9 @@ func (f *field) addLines(c Chart) (measured, formulas legend) {
 	}
 
 	for _, l := range c.lines(true) {
-		f.addDashes(l)
+		dash := cell.Cell{Rune: formulaDash, Style: cell.In(cell.Dim)}
+		f.trace(l, func(column, row int) { f.addDash(column, row, dash) })
+		formulas = append(formulas, entry{dash, l.Name})
 	}
 
 	if both := f.addMarkers(c.lines(false), measured); both != nil {
@@ -183,24 +180,12 @@ func (f *field) addDot(column, row int, style cell.Style) {
 	f.cells[at] = cell.Cell{Rune: braille + bits, Style: style}
 }
 
-// addDashes draws a formula in every second cell that it passes. Every second dash interrupts a measured line, which
-// would otherwise hide a formula that it agrees with.
-func (f *field) addDashes(l Line) {
-	var passed []position
-	dots := map[position]rune{}
-	f.trace(l, func(column, row int) {
-		at := position{column / 2, row / 4}
-		if dots[at] == 0 {
-			passed = append(passed, at)
-		}
-		dots[at] |= dotBits[row%4][column%2]
-	})
-
-	for i, at := range passed {
-		_, isTaken := f.cells[at]
-		if i%4 == 0 || (i%2 == 0 && !isTaken) {
-			f.cells[at] = cell.Cell{Rune: braille + dots[at], Style: cell.In(cell.Dim)}
-		}
+// addDash adds a dash of a formula. Every third one interrupts a measured line, which would otherwise hide a formula
+// that it agrees with.
+func (f *field) addDash(column, row int, dash cell.Cell) {
+	at := position{column / 2, row / 4}
+	if _, isTaken := f.cells[at]; !isTaken || at.column%3 == 0 {
+		f.cells[at] = dash
 	}
 }
 
