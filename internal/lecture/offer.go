@@ -106,7 +106,7 @@ func (l *lecture) chooseAmong(
 	var prompt string
 	isDefault := offered[0].file == l.file() && l.now().Sub(offered[0].Time) < sameSitting
 	if len(offered) == 1 {
-		con.Say("the lecture of %s.", l.describe(offered[0]))
+		con.Say("a lecture %s.", l.describe(offered[0]))
 		keys, prompt = []string{console.KeyYes}, "Resume it at the same addresses? [y/N] "
 		if isDefault {
 			prompt = "Resume it at the same addresses? [Y/n] "
@@ -114,7 +114,7 @@ func (l *lecture) chooseAmong(
 	} else {
 		for i, s := range offered {
 			keys = append(keys, strconv.Itoa(i+1))
-			con.Say("%s: the lecture of %s.", keys[i], l.describe(s))
+			con.Say("%s: %s.", keys[i], l.describe(s))
 		}
 		prompt = "Resume which one? [its number, Enter or n: start a new lecture] "
 		if isDefault {
@@ -137,7 +137,7 @@ func (l *lecture) chooseAmong(
 }
 
 func (l *lecture) describe(s savedLecture) string {
-	return fmt.Sprintf("%s stopped at %q, with %s", s.Time.Local().Format("2 January, 15:04"),
+	return fmt.Sprintf("stopped on %s at %q, with %s", s.Time.Local().Format("2 January, 15:04"),
 		l.items[s.Position.At].Title, plural.Count(len(s.Ballots.Votes), "voter"))
 }
 
