@@ -166,7 +166,7 @@ func (a animatedLab) Setup() trylist.Setup {
 	return trylist.Setup{
 		Lineage: trylist.Lineage{FromControl: map[string][]trylist.Line{f.Experiments[0].Name: switched.Diff}},
 		About:   trylist.About(f), Entries: trylist.Of(f), Variants: f.Variants, Variant: a.variant,
-		Code: a.lab.Guide(), Experiments: f.Experiments,
+		Code: trylist.Code{Excerpts: a.lab.Guide()}, Experiments: f.Experiments,
 	}
 }
 

@@ -143,7 +143,7 @@ func (c fakeControls) Setup() trylist.Setup {
 
 	return trylist.Setup{
 		About: "One address for three shards", Variant: c.variant,
-		Code:     "```diff\n+ " + strings.Repeat("long ", 20) + "hash: ketama\n```\n",
+		Code:     trylist.Code{Excerpts: "```diff\n+ " + strings.Repeat("long ", 20) + "hash: ketama\n```\n"},
 		Variants: map[string]format.Variant{"eject": {About: "dead shards leave the ring"}},
 		Entries: []format.Try{
 			{Label: "kill a shard", Run: "ddsctl fault inject kill redis-2"},

@@ -225,7 +225,7 @@ func (c worldControls) Outdated(context.Context) bool { return c.variant != c.wo
 
 func (c worldControls) Setup() trylist.Setup {
 	return trylist.Setup{Entries: worldEntries, Variants: map[string]format.Variant{"eject": {}}, Variant: c.variant,
-		Code: "the code"}
+		Code: trylist.Code{Excerpts: "the code"}}
 }
 
 func (c worldControls) Switch(from, to string) trylist.Change {

@@ -110,6 +110,13 @@ var (
 func (all labNames) check(cmd *cobra.Command) error {
 	words, args := strings.Fields(cmd.CommandPath())[1:], cmd.Flags().Args()
 	kinds := strings.Fields(argumentKinds[strings.Join(words[:min(2, len(words))], " ")])
+	if strings.Join(words, " ") == "lab shell" { // a command may follow the dashes
+		if at := cmd.ArgsLenAtDash(); at >= 0 {
+			args = args[:at]
+		} else if at := slices.Index(args, "--"); at >= 0 {
+			args = args[:at]
+		}
+	}
 	var wanted []string
 	switch {
 	case len(kinds) == 0 && labFirst.MatchString(cmd.Use):

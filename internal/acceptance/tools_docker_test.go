@@ -119,7 +119,7 @@ try:
 		require.Equal(t, want, l.enter(line), line)
 	}
 	require.Contains(t, l.enter("cat "+folder+"/guide.md"), "cannot see "+folder+"/guide.md")
-	require.Contains(t, l.enter("jq ."), "jq is not installed on this machine")
+	require.Contains(t, l.enter("yq ."), "yq is not installed on this machine")
 	require.Contains(t, l.enter("sed 's/x/y/;q'\nx"), "y\n", "a tool reads the terminal, and gives it back")
 
 	confinement, err := exec.Command("docker", "inspect", toolContainers(), "--format", "{{with .HostConfig}}{{.NetworkMode}} {{.CapDrop}} "+

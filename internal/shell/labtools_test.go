@@ -24,13 +24,24 @@ func TestALabsToolRunsInItsNode(t *testing.T) {
 		{"etcd-cluster", "etcdctl member list", "admin -- etcdctl --endpoints " + members + " member list"},
 		{"etcd-cluster", "etcdctl get a --endpoints=etcd-2:2379", "admin -- etcdctl get a --endpoints=etcd-2:2379"},
 		{"etcd-locks", "echo | etcdctl txn", "admin -- etcdctl txn"},
-		{"etcd-leases", "etcdctl get a", "etcd -- /ddsctl node etcdctl get a"},
 	} {
 		s, _ := bare(t)
 		s.LabTools = ToolsOf(openLab(t, c.lab), false)
 		var printed strings.Builder
 		require.NoError(t, s.Run(t.Context(), c.line+" || true", &printed))
 		assert.Equal(t, "the-lab [lab exec --lab the-lab "+c.runs+"]\n", printed.String())
+	}
+}
+
+func TestEveryToolOfTheCatalogueRunsTheProgramOfItsName(t *testing.T) {
+	catalogue, err := labs.Catalogue()
+	require.NoError(t, err)
+
+	for _, entry := range catalogue {
+		tools := ToolsOf(openLab(t, entry.Slug), false)
+		for name := range tools {
+			assert.Equal(t, name, tools.program(name)[0], entry.Slug)
+		}
 	}
 }
 

@@ -1,5 +1,5 @@
 // Package shell runs the command lines of lessons on any machine. The interpreter is part of ddsctl, and the programs
-// that the host lacks run in a tool container (images/tools).
+// that the host lacks run in a tool container (images/tools). Clients that call a node run in the lab's shell.
 package shell
 
 import (
@@ -19,6 +19,7 @@ import (
 	"mvdan.cc/sh/v3/interp"
 	"mvdan.cc/sh/v3/syntax"
 
+	"github.com/ddsctl/ddsctl/internal/labshell"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/lib/network"
 	"github.com/ddsctl/ddsctl/lib/quote"
@@ -200,9 +201,15 @@ func (s *Shell) exec(ctx context.Context, args []string) error {
 		args = slices.Concat([]string{ddsctl}, s.LabTools.command(s.project, args))
 		name = ddsctl
 	default:
-		var found bool
-		args = s.ws.Sandbox.Redirect(args)
-		if path, found = onHost(call.Dir, call.Env, name); !found {
+		program, found := onHost(call.Dir, call.Env, name)
+		if s.runsInLab(ctx, args, found) {
+			args = slices.Concat([]string{ddsctl, "lab", "shell", "--lab", s.project, "--"}, args)
+			name = ddsctl
+			break
+		}
+
+		args, path = s.ws.Sandbox.Redirect(args), program
+		if !found {
 			return s.elsewhere(ctx, call, args)
 		}
 	}
@@ -222,6 +229,12 @@ func (s *Shell) elsewhere(ctx context.Context, call interp.HandlerContext, args 
 	switch {
 	case strings.ContainsAny(name, `/\`): // the interpreter says what is wrong with the file
 		return interp.DefaultExecHandler(stopTimeout)(ctx, args)
+	case labshell.Has(name) && !IsTool(name) && !s.ws.InCluster():
+		return fmt.Errorf("%s is not installed on this machine: name a node instead of 127.0.0.1, "+
+			"and it runs in the lab's shell", name)
+	case !IsTool(name) && !s.ws.InCluster():
+		return fmt.Errorf("%s is not installed on this machine: check its spelling, or install it; "+
+			"`ddsctl lab shell` has clients for what the lab runs", name)
 	case !IsTool(name):
 		return fmt.Errorf("%s is not installed on this machine: check its spelling, or install it", name)
 	case s.ws.InCluster():

@@ -22,8 +22,9 @@ var fullScreen = []string{
 // interactive matches commands that read keys: a shell or a client without a command, also in a container, and the
 // dashboard.
 var interactive = regexp.MustCompile(
-	`^(ddsctl lab exec .* )?(sh|bash|zsh|fish|pwsh|cmd|python3?|(redis-cli|mysql)( -[hpPun] ?\S+)*)$` +
-		`|^ddsctl (dash( [^-]\S*)?$|lab shell )|^(docker|podman|kubectl) .* -it `)
+	`^(ddsctl lab (exec .*|shell( .*)? --) )?(sh|bash|zsh|fish|pwsh|cmd|python3?` +
+		`|(redis-cli|mysql|mariadb)( -[hpPunD] ?\S+| -p)*)$` +
+		`|^ddsctl (dash( [^-]\S*)?$|lab shell( -?[^- ]\S*| --\S+)*$)|^(docker|podman|kubectl) .* -it `)
 
 var quoted = regexp.MustCompile(`'[^']*'|"[^"]*"`)
 

@@ -35,8 +35,8 @@ type Setup struct {
 	Variants map[string]format.Variant
 	Variant  string // the one that runs
 	Copy     string // the folder, if a user's copy of a lab runs
-	Code     string // the guide's section "The code", as Markdown
 	Traffic  bool   // workloads start with the lab
+	Code     Code
 
 	Experiments []format.Experiment
 	Lineage

@@ -105,6 +105,11 @@ func (l Lab) Scale(service string, from, to int) Act {
 	return Act{Title: fmt.Sprintf("%s ×%d", service, to), Args: words(to), Undo: words(from)}
 }
 
+// LabShell opens a shell with real clients on the lab's networks.
+func (l Lab) LabShell() Act {
+	return Act{Title: "open the lab's shell", Args: l.placed([]string{"lab", "shell"}), Terminal: true}
+}
+
 // Shell opens a shell in a node.
 func (l Lab) Shell(node string) Act {
 	return Act{Title: "open a shell in " + node, Args: l.placed([]string{"lab", "shell"}, node), Terminal: true}

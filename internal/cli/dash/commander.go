@@ -58,9 +58,10 @@ func (d dashCommander) Shell(ctx context.Context, lab, line string, out io.Write
 }
 
 // IsTool reports whether a word is a program that labs use.
-func (dashCommander) IsTool(word string) bool { return shell.IsTool(word) }
+func (dashCommander) IsTool(word string) bool { return shell.IsKnown(word) }
 
-// NeedsTerminal reports whether `lab exec [LAB] NODE COMMAND` is known to read keys.
+// NeedsTerminal reports whether the COMMAND of `lab exec [LAB] NODE COMMAND` or `lab shell [LAB] -- COMMAND` is known
+// to read keys.
 func (dashCommander) NeedsTerminal(args []string) bool {
 	const firstCommand, lastCommand = 3, 5 // the positions at which COMMAND can begin
 	for i := firstCommand; i < len(args) && i <= lastCommand; i++ {
@@ -76,7 +77,8 @@ func (dashCommander) NeedsTerminal(args []string) bool {
 // RunTyped runs a command line that the user has typed.
 func (d dashCommander) RunTyped(ctx context.Context, lab, line string, out io.Writer) error {
 	if shell.NeedsTerminal(line) {
-		return hint.Wrap(errors.New("this command needs a terminal"), "ctrl+z goes to your shell, and fg returns")
+		return hint.Wrap(errors.New("this command needs a terminal"),
+			"`:lab shell` opens one in the lab; ctrl+z goes to your own shell, and fg returns")
 	}
 
 	ws := workspace.New(d.config.WithLab(lab), plainConsole(out))
@@ -104,6 +106,10 @@ func (d dashCommander) Terminal(lab string, args []string) *exec.Cmd {
 
 // Complete returns the same completions as the command line.
 func (d dashCommander) Complete(ctx context.Context, lab string, args []string) []string {
+	if len(args) > 1 && (args[0] == "$" || shell.IsKnown(args[0])) { // cobra would print errors about its flags
+		return nil
+	}
+
 	var out bytes.Buffer
 	if err := d.Run(ctx, lab, append([]string{"__completeNoDesc"}, args...), &out); err != nil {
 		return nil

@@ -1,10 +1,15 @@
 package dash
 
 import (
+	"context"
+	"io"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/workspace"
 )
 
 func TestOnlyAnInteractiveCommandInANodeGetsTheTerminal(t *testing.T) {
@@ -20,4 +25,14 @@ func TestOnlyAnInteractiveCommandInANodeGetsTheTerminal(t *testing.T) {
 	} {
 		require.Equal(t, want, dashCommander{}.NeedsTerminal(strings.Fields("lab exec "+line)), line)
 	}
+}
+
+func TestTheFlagsOfAToolAreNotCompletedAsThoseOfDdsctl(t *testing.T) {
+	d := dashCommander{execute: func(_ context.Context, _ workspace.Config, con *console.Console, _ []string) error {
+		_, err := io.WriteString(con.Stdout, "status\n")
+		return err
+	}}
+
+	require.Equal(t, []string{"status"}, d.Complete(t.Context(), "", []string{"lab", "s"}))
+	require.Empty(t, d.Complete(t.Context(), "", []string{"curl", "-s", ""}))
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/trylist"
 	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/logs"
@@ -173,13 +174,13 @@ func (s dashSource) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot,
 	}
 }
 
-// addFromCatalogue adds the guide to the replay of a catalogue lab, and the views if the recording has none.
+// addFromCatalogue adds the guide and the code to the replay of a catalogue lab, and the views if it has none.
 func addFromCatalogue(ctx context.Context, replay *tui.Session) {
 	lab, err := workspace.Read(ctx, replay.Lab)
 	if err != nil {
 		return
 	}
-	replay.Guide = grader.GuideSoFar(lab, progress.New("", nil))
+	replay.Guide, replay.Code = grader.GuideSoFar(lab, progress.New("", nil)), trylist.CodeOf(lab)
 	if replay.Views == nil && lab.Format != nil {
 		replay.Views = lab.Format.Views
 	}

@@ -1,7 +1,9 @@
 package lab
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"strings"
@@ -12,8 +14,11 @@ import (
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
+	"github.com/ddsctl/ddsctl/internal/labshell"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/quote"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -37,22 +42,6 @@ the command gets a terminal too; piped input is passed on to it.`,
 		Args:              command.Positional(cobra.MinimumNArgs(1)),
 		ValidArgsFunction: command.CompleteNodes(ws, 1, false),
 		RunE:              func(cmd *cobra.Command, args []string) error { return labExec(cmd.Context(), ws, o, args) },
-	}
-	execFlags(cmd, &o)
-	command.LabFlag(cmd, ws)
-	return cmd
-}
-
-func newShellCommand(ws *workspace.Workspace) *cobra.Command {
-	var o execOptions
-	cmd := &cobra.Command{
-		Use:   "shell [LAB] NODE",
-		Short: "Open a shell in a node of a running lab",
-		Example: `  ddsctl lab shell redis-1
-  ddsctl lab shell -u root sharded-redis twemproxy`,
-		Args:              command.Positional(cobra.RangeArgs(1, 2)),
-		ValidArgsFunction: command.CompleteNodes(ws, 1, false),
-		RunE:              func(cmd *cobra.Command, args []string) error { return labShell(cmd.Context(), ws, o, args) },
 	}
 	execFlags(cmd, &o)
 	command.LabFlag(cmd, ws)
@@ -84,8 +73,29 @@ func labExec(ctx context.Context, ws *workspace.Workspace, o execOptions, args [
 	if err != nil {
 		return exit.AsUsage(err)
 	}
-	return exec(ctx, ws, o, node, line)
+
+	err = exec(ctx, ws, o, node.ID, line)
+	if missing := (*missingProgram)(nil); errors.As(err, &missing) {
+		ws.Say("%s has no program %s", words[0], line[0])
+		ws.Say("%s", shellAdvice(lab.Name, line))
+		return missing.status
+	}
+	return err
 }
+
+// shellAdvice points from a command that a node lacks to the lab's shell.
+func shellAdvice(lab string, line []string) string {
+	if labshell.Has(line[0]) {
+		return fmt.Sprintf("the lab's shell has it: ddsctl lab shell %s -- %s", lab, quote.Words(line...))
+	}
+	return fmt.Sprintf("`ddsctl lab shell %s` opens a shell on the lab's networks, with %s",
+		lab, strings.Join(labshell.Programs, ", "))
+}
+
+// missingProgram is the error of a command whose program the container does not have.
+type missingProgram struct{ status exit.Status }
+
+func (*missingProgram) Error() string { return "the container does not have the program" }
 
 // runningNode returns a node that can run a command. Even a stopped lab may have one, thanks to its restart policy.
 func runningNode(lab workspace.Lab, name string) (engine.Container, error) {
@@ -116,31 +126,8 @@ func commandFor(node string, words []string) ([]string, error) {
 	return words, nil
 }
 
-func labShell(ctx context.Context, ws *workspace.Workspace, o execOptions, args []string) error {
-	lab, words, err := ws.SplitExisting(ctx, args, workspace.PickFirst)
-	if err != nil {
-		return err
-	}
-	if len(words) != 1 {
-		return exit.Usagef("name the node of %s to open a shell in (see `ddsctl lab shell --help`)", lab.Name)
-	}
-	node, err := runningNode(lab, words[0])
-	if err != nil {
-		return err
-	}
-	client, err := ws.Engine(ctx)
-	if err != nil {
-		return err
-	}
-	if has, err := workspace.HasShell(ctx, client, node.ID); err == nil && !has {
-		return hint.Wrap(fmt.Errorf("%s has no shell: its image %s does not contain %s", words[0], node.Image, workspace.AnyShell[0]),
-			"to see what it does, use `ddsctl lab logs %s`", words[0])
-	}
-	return exec(ctx, ws, o, node, workspace.AnyShell)
-}
-
-// exec runs a command in a container and returns its exit code as exitStatus.
-func exec(ctx context.Context, ws *workspace.Workspace, o execOptions, node engine.Container, command []string) error {
+// exec runs a command in a container and returns its exit code as exit.Status.
+func exec(ctx context.Context, ws *workspace.Workspace, o execOptions, id string, command []string) error {
 	client, err := ws.Engine(ctx)
 	if err != nil {
 		return err
@@ -158,8 +145,15 @@ func exec(ctx context.Context, ws *workspace.Workspace, o execOptions, node engi
 		}
 		defer restore()
 	}
-	code, err := client.Exec(ctx, node.ID, spec)
-	if err != nil {
+
+	var refusal diagnosis.ExecRefusal
+	spec.Stdout, spec.Stderr = refusal.Watch(spec.Stdout), refusal.Watch(spec.Stderr)
+	code, err := client.Exec(ctx, id, spec)
+	if refusal.LacksProgram(command[0], code, err) {
+		const notFound = 127 // as in a shell
+		return &missingProgram{exit.Status(cmp.Or(code, notFound))}
+	}
+	if err = errors.Join(err, refusal.Flush()); err != nil {
 		return err
 	}
 	if code != 0 {

@@ -62,14 +62,16 @@ func newShowCommand(ws *workspace.Workspace) *cobra.Command {
 		Long: `Shows a lab's guide, formatted for the terminal, or as Markdown if the output is
 piped. For a folder without a guide, it shows the services and links. Without a
 name, it shows the guide of the running lab. With FILE, it prints one of the
-lab's files, except for lab.yaml and the file with the answers, or a file from
-one of its images (IMAGE/FILE if several have that name).
+lab's files, except for lab.yaml and the file with the answers. FILE can also
+be a source file that the guide names, or a file from one of the lab's images
+(IMAGE/FILE if several have that name).
 
 In a terminal, the sections Watch and Why appear after you have answered the
 lab's questions, because they contain the answers. --all shows them at once.`,
 		Example: `  ddsctl lab show sharded-redis
   ddsctl lab show sharded-redis -o json     services, links, workloads, exercises
-  ddsctl lab show sharded-redis twemproxy.yml`,
+  ddsctl lab show sharded-redis twemproxy.yml
+  ddsctl lab show doc-search images/node/search/root/gather.go`,
 		Args: command.Positional(cobra.MaximumNArgs(2)),
 		ValidArgsFunction: func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			list, directive := command.CompleteSources(cmd, args, word)
@@ -102,7 +104,7 @@ func labShow(ctx context.Context, ws *workspace.Workspace, source workspace.Sour
 		return err
 	}
 	if len(args) == 2 {
-		text, err := fileOf(lab, args[1])
+		text, err := lab.ReadNamed(args[1])
 		if err != nil {
 			return err
 		}

@@ -22,9 +22,12 @@ type etcdctlOptions struct {
 	timeout   time.Duration
 }
 
+const realEtcdctl = "The real etcdctl is in `ddsctl lab shell`."
+
 func newEtcdctlCommand(con *console.Console) *cobra.Command {
 	o := etcdctlOptions{endpoints: strings.Split(cmp.Or(os.Getenv("ETCDCTL_ENDPOINTS"), "http://127.0.0.1:2379"), ","), timeout: 5 * time.Second}
-	cmd := command.Group("etcdctl", "Query etcd", "Queries etcd, like the program etcdctl.",
+	cmd := command.Group("etcdctl", "Read and write keys in etcd, for healthchecks and the checks of labs",
+		"Reads and writes keys in etcd. This is a part of ddsctl with a few commands.\n"+realEtcdctl,
 		o.get(con), o.put(con), o.del(con), o.watch(con),
 		o.command("move-leader MEMBER", "Transfer the leadership to another member", 1, func(ctx context.Context, c *etcdctl.Client, args []string) error {
 			return c.MoveLeader(ctx, con.Stdout, args[0])
@@ -36,6 +39,12 @@ func newEtcdctlCommand(con *console.Console) *cobra.Command {
 			return c.Status(ctx, con.Stdout)
 		})),
 	)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if len(args) == 0 {
+			return command.UnknownSubcommand(cmd, args)
+		}
+		return exit.Usagef("ddsctl's built-in etcd client has no command %q. %s", args[0], realEtcdctl)
+	}
 	cmd.PersistentFlags().StringSliceVar(&o.endpoints, "endpoints", o.endpoints, "addresses of members")
 	cmd.PersistentFlags().DurationVar(&o.timeout, "command-timeout", o.timeout, "timeout of a command")
 	return cmd

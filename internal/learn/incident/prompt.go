@@ -89,7 +89,7 @@ func (s *session) isCommand(line string) bool {
 	case cases.StartsAnswer(first, s.healthy):
 		return false
 	}
-	return shell.IsTool(first) || len(shell.Missing(first)) == 0
+	return shell.IsKnown(first) || len(shell.Missing(first)) == 0
 }
 
 // commandIn returns a line without the dollar sign that marks it as a command.

@@ -6,6 +6,7 @@ import (
 	"io"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/internal/labshell"
 	"github.com/ddsctl/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -31,8 +32,8 @@ func (s *Session) runTyped(ctx context.Context, command string, printed io.Write
 	return prompt.Run(ctx, command)
 }
 
-// HasTool reports whether a word is the name of one of the lab's tools.
-func (d *labDriver) HasTool(name string) bool { return d.tools.Has(name) }
+// HasTool reports whether a word is the name of one of the lab's tools, or of a client in its shell.
+func (d *labDriver) HasTool(name string) bool { return d.tools.Has(name) || labshell.Has(name) }
 
 // withTools returns a text in which the lab's tools are called by their names. It explains each name once.
 func (d *labDriver) withTools(markdown string) string {

@@ -10,7 +10,6 @@ import (
 	unified "github.com/rogpeppe/go-internal/diff"
 
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/guidetext"
 	"github.com/ddsctl/ddsctl/labs/trylist"
 )
 
@@ -30,24 +29,20 @@ func isCopy(lab *labs.Lab) bool {
 	return lab.Format != nil && !lab.IsOriginal() && (lab.Format.CopyOf != "" || lab.ClassVersion() != "")
 }
 
-// code returns, as Markdown, the parts of the running files that set this design apart, and then the guide's excerpts.
-func (l Lab) code() string {
-	var guide string
-	for _, part := range guidetext.Sections(l.Definition.Guide()) {
-		if part.Kind == guidetext.Code {
-			_, body, _ := strings.Cut(part.Text, "\n") // the window has the same title
-			guide += body
-		}
-	}
+// code returns the lab's code. Its excerpts begin with the parts of the running files that set this design apart.
+func (l Lab) code() trylist.Code {
+	code := trylist.CodeOf(l.Definition)
+	guide := code.Excerpts
 
 	running := cmp.Or(l.changedCode(), l.changedWorkloads(), l.replaceableCode(guide))
 	if running == "" {
-		return guide
+		return code
 	}
 	if guide != "" {
 		guide = "## From the guide\n\nThese excerpts may show another design than the one that runs.\n" + guide
 	}
-	return running + guide
+	code.Excerpts = running + guide
+	return code
 }
 
 // changedCode returns the lines that the variant and the user have changed, with those around them.

@@ -14,7 +14,7 @@ import (
 
 // runningCode returns the lines of the blocks above the guide's excerpts by their files, and all of them in order.
 func runningCode(l Lab) (byFile map[string][]string, all []string) {
-	code, _, _ := strings.Cut(l.Setup().Code, "## From the guide")
+	code, _, _ := strings.Cut(l.Setup().Code.Excerpts, "## From the guide")
 	byFile = map[string][]string{}
 	file := ""
 	for line := range strings.SplitSeq(code, "\n") {
@@ -42,7 +42,7 @@ func TestTheCodeOfEveryVariantBeginsWithItsChanges(t *testing.T) {
 			varied, what := open(t, e.Slug, name), e.Slug+" "+name
 			byFile, lines := runningCode(varied)
 			assert.True(t, slices.ContainsFunc(lines[:min(len(lines), firstPage)], changesSetting), what)
-			assert.Contains(t, varied.Setup().Code, "## From the guide", what)
+			assert.Contains(t, varied.Setup().Code.Excerpts, "## From the guide", what)
 
 			replaced := map[string]string{variant.Compose: ""}
 			for declared, replacement := range variant.Files {

@@ -69,9 +69,9 @@ func TestAnEditCanBeUndoneForAsLongAsItRuns(t *testing.T) {
 
 func TestTheCodeOfAnOwnProjectHasTheEditsSinceItsStart(t *testing.T) {
 	lab, edit := ownProject(t)
-	require.Empty(t, lab.Setup().Code)
+	require.Empty(t, lab.Setup().Code.Excerpts)
 
 	edit("valkey")
 	edit("dragonfly")
-	require.Contains(t, lab.Setup().Code, "-     image: redis\n+     image: dragonfly\n")
+	require.Contains(t, lab.Setup().Code.Excerpts, "-     image: redis\n+     image: dragonfly\n")
 }

@@ -52,7 +52,7 @@ func TestAVariantsOverlayComesFirstAndAnEditBelowItHasNoEffect(t *testing.T) {
 	hidden, why := save(t, lab, "compose.yaml", `--election-timeout, "3000"`, `--election-timeout, "500"`)
 	require.Equal(t, overlay+" overrides it, so edit that file", why)
 	require.Empty(t, hidden.Setup().Edit)
-	require.Contains(t, hidden.Setup().Code, "unless `"+overlay+"` overrides them")
+	require.Contains(t, hidden.Setup().Code.Excerpts, "unless `"+overlay+"` overrides them")
 	require.NotEmpty(t, running(t, hidden.Definition.Source, "").Setup().Edit, "it runs without the variant")
 
 	edited, why := save(t, hidden, overlay, `"1000"`, `"500"`)

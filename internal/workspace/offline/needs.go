@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/internal/labshell"
 	"github.com/ddsctl/ddsctl/internal/learn/implement"
 	"github.com/ddsctl/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/internal/workspace"
@@ -25,7 +26,7 @@ type needs struct {
 }
 
 // requestsOf returns the images of some labs, or of the whole catalogue, sorted by name. They include those of the
-// helpers, and of the tool container, because a student's machine may lack programs that this one has.
+// helpers, the lab's shell and the tool container, because a student's machine may lack programs that this one has.
 func requestsOf(
 	ctx context.Context, s *supply.Supply, refs []string, trust bool, languages ...implement.Language,
 ) ([]supply.Request, error) {
@@ -39,7 +40,7 @@ func requestsOf(
 		}
 	}
 	n := needs{supply: s, trust: trust, languages: languages, requests: map[string]supply.Request{}}
-	n.addNames(supply.Base, helper.DefaultImage, shell.Image)
+	n.addNames(supply.Base, helper.DefaultImage, shell.Image, labshell.Image)
 	for _, ref := range refs {
 		if err := n.addLab(ctx, ref); err != nil {
 			return nil, err

@@ -33,7 +33,10 @@ func TestALabNeedsTheImagesOfItsVariantsProfilesBuildsAndProgram(t *testing.T) {
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
-	require.Equal(t, []string{"ddsctl/git", "ddsctl/nginx", "ddsctl/node", "ddsctl/tools", "ddsctl/varnish", supply.Base, "shop-app"}, names(t, dir))
+	require.Equal(t, []string{
+		"ddsctl/git", "ddsctl/nginx", "ddsctl/node", "ddsctl/shell", "ddsctl/tools", "ddsctl/varnish", supply.Base,
+		"shop-app",
+	}, names(t, dir))
 	require.Subset(t, names(t, "etcd-locks"), []string{"ddsctl/go", "ddsctl/python"})
 	require.NotContains(t, names(t, "topz"), "ddsctl/go")
 }

@@ -136,9 +136,6 @@ views:
     tones: {runs: idle, served: idle, get errors: bad}
     note: app is read every 2 s
 
-tools:
-  etcdctl: {node: etcd, run: [/ddsctl, node, etcdctl]}
-
 lesson:
   - show: Both ends
     window: 2s
@@ -214,7 +211,7 @@ exercises:
       Make the application respond with `color: green`, in a way that the sidecar does not undo. `etcdctl`, etcd's client, has the commands `get KEY`
       and `put KEY VALUE`. For example:
 
-          ddsctl lab exec etcd /ddsctl node etcdctl get app/config
+          ddsctl lab shell -- etcdctl get app/config
     do:
       all: true
       checks:
@@ -225,7 +222,7 @@ exercises:
           command: {node: etcd, run: [/ddsctl, node, etcdctl, get, app/config], match: '(?m)^\s*color:\s*green\b'}
     hints:
       - text: Change only the key `app/config`. The sidecar does the rest. A value with a space needs quotes.
-      - text: '`ddsctl lab exec etcd /ddsctl node etcdctl put app/config "color: green"`'
+      - text: '`ddsctl lab shell -- etcdctl put app/config "color: green"`'
         cost: 1
 
   - id: how-fast

@@ -136,9 +136,6 @@ views:
     tones: {in use: good, fails checks: warn, spare: idle, dead: bad, works: good, gets errors: bad}
     note: the broker is read every two seconds
 
-tools:
-  etcdctl: {node: catalogue, run: [/ddsctl, node, etcdctl]}
-
 lesson:
   - show: On a laptop
     claims:
@@ -259,7 +256,7 @@ exercises:
       In the variant `cloud`, `mysql-1` needs maintenance. Move the application to `mysql-2`, and keep `mysql-1` as its spare. Use the catalogue,
       so that nothing has to stop or restart. Both databases must be healthy afterwards. This command reads the catalogue, and `put KEY VALUE` writes to it:
 
-          ddsctl lab exec catalogue /ddsctl node etcdctl get services/mysql
+          ddsctl lab shell -- etcdctl get services/mysql
     do:
       all: true
       checks:
@@ -287,7 +284,7 @@ exercises:
           within: 5s
     hints:
       - text: The catalogue lists the servers in order of preference. If you change the list, every application follows.
-      - text: '`ddsctl lab exec catalogue /ddsctl node etcdctl put services/mysql "mysql-2:3306 mysql-1:3306"`'
+      - text: '`ddsctl lab shell -- etcdctl put services/mysql "mysql-2:3306 mysql-1:3306"`'
         cost: 1
 
   - id: failover

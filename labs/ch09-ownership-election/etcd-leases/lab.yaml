@@ -123,9 +123,6 @@ views:
     tones: {gap: warn}
     note: a full row is one TTL
 
-tools:
-  etcdctl: {node: etcd, run: [/ddsctl, node, etcdctl]}
-
 lesson:
   - show: An owner that renews
     view: owners

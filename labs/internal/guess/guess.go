@@ -98,6 +98,35 @@ func (g *guesser) scheme(name string, port uint16) string {
 	return ""
 }
 
+// Listener returns the main port of a service and its probable protocol, or zero values. The usual port of its
+// component comes before other ports that links and the Compose file name.
+func Listener(
+	project *types.Project, kindOf func(service string) string, name string, links []format.Link,
+) (port uint16, scheme string) {
+	g := &guesser{project: project, kindOf: kindOf}
+	var ports []uint16
+	for _, link := range links {
+		if link.To == name && link.Port != 0 && link.Protocol != "udp" {
+			ports = append(ports, link.Port)
+		}
+	}
+	ports = append(ports, g.ports(name)...)
+
+	usual := usualPorts[kindOf(name)]
+	hasSidecar := slices.ContainsFunc(g.names(), func(other string) bool { // the ports may be that one's
+		return project.Services[other].NetworkMode == "service:"+name
+	})
+	switch {
+	case usual != 0 && (hasSidecar || slices.Contains(ports, usual)):
+		port = usual
+	case len(ports) > 0:
+		port = ports[0]
+	default:
+		return 0, ""
+	}
+	return port, g.scheme(name, port)
+}
+
 var kindWord = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 
 func (g *guesser) services() {

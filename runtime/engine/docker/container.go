@@ -191,6 +191,7 @@ func (c *Client) RemoveContainerOnly(ctx context.Context, id string) error {
 
 func (c *Client) removeContainer(ctx context.Context, id string, options client.ContainerRemoveOptions) error {
 	listed := c.listed(ctx, id)
+	c.removeOpenedIn(ctx, listed)
 	c.killOnPodman(ctx, listed)
 
 	volumes := stagingVolumes(listed)

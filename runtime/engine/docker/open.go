@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/moby/moby/api/types/container"
@@ -15,6 +16,9 @@ import (
 
 // labelOpened marks the containers of OpenContainer.
 const labelOpened = "ddsctl.opened"
+
+// labelOpenedIn is the ID of the container whose network namespace such a container uses.
+const labelOpenedIn = "ddsctl.opened.in"
 
 // openTimeout is the time that OpenContainer has to create and start its container.
 const openTimeout = time.Minute
@@ -29,6 +33,9 @@ func (c *Client) OpenContainer(ctx context.Context, spec engine.ContainerSpec) (
 	}
 	config := options.Config
 	config.OpenStdin, config.StdinOnce, config.AttachStdin, config.Labels = true, true, true, map[string]string{labelOpened: "true"}
+	if provider, shares := strings.CutPrefix(spec.NetworkMode, "container:"); shares {
+		config.Labels[labelOpenedIn] = provider
+	}
 	options.HostConfig.AutoRemove, options.HostConfig.LogConfig = true, container.LogConfig{Type: "none"}
 	c.removeUnstarted(ctx)
 	// The engine completes a request that was abandoned, and nothing would remove that container.
@@ -62,5 +69,19 @@ func (c *Client) removeUnstarted(ctx context.Context) {
 		if time.Since(time.Unix(s.Created, 0)) > 2*openTimeout {
 			_ = c.RemoveContainer(ctx, s.ID)
 		}
+	}
+}
+
+// removeOpenedIn removes the containers of OpenContainer that use the network namespace of a traffic client. Podman
+// refuses to remove the client before them.
+func (c *Client) removeOpenedIn(ctx context.Context, provider container.Summary) {
+	if !isFromPodman(provider) || provider.Labels[engine.LabelHelper] != engine.HelperClient {
+		return
+	}
+
+	filters := client.Filters{}.Add("label", labelOpenedIn+"="+provider.ID)
+	list, _ := c.api.ContainerList(ctx, client.ContainerListOptions{All: true, Filters: filters})
+	for _, s := range list.Items {
+		_ = c.RemoveContainer(ctx, s.ID) // the removal of the provider reports what matters
 	}
 }

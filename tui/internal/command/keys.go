@@ -4,11 +4,11 @@ package command
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/ddsctl/ddsctl/labs/trylist"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/act"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
@@ -18,12 +18,11 @@ import (
 
 // Keys returns the bindings that all pages of a lab share.
 func (c *Commands) Keys() []keymap.Binding {
-	actions, code, marked := c.Lab.Actions, c.Lab.Design.Shown().Code, c.Tabs.Marked()
+	actions, code, marked := c.Lab.Actions, c.code(), c.Tabs.Marked()
 	traffic, fixed := c.chosenTraffic()
 	inject := func(kind string) func(string) tea.Cmd {
 		return func(node string) tea.Cmd { return actions.Do(actions.Of(actions.Lines().Fault(kind, []string{node}))) }
 	}
-	shell := func(node string) tea.Cmd { return actions.Do(actions.Of(actions.Lines().Shell(node))) }
 
 	return append(c.timeKeys(),
 		c.onNode(keymap.Kill, inject("kill")),
@@ -31,15 +30,15 @@ func (c *Commands) Keys() []keymap.Binding {
 		c.onNode(keymap.Faults, c.offerFaults),
 		c.onNode(keymap.Grow, func(node string) tea.Cmd { return c.scale(node, 1) }),
 		c.onNode(keymap.Shrink, func(node string) tea.Cmd { return c.scale(node, -1) }),
-		c.onNode(keymap.Shell, shell).If(c.Lab.HasShell(marked.Node)).Or(marked.Node+" has no shell"),
+		keymap.Run(keymap.Shell, c.openShell),
 		keymap.Run(keymap.Undo, c.Lab.Undo).If(actions.CanUndo(c.Lab.Entries(), c.Lab.Design.UndoEdit)).
 			Or("nothing to undo"),
 		keymap.Run(keymap.HealAll, actions.HealAll),
 		keymap.Run(keymap.Faster, func() tea.Cmd { return c.stepRate(traffic, 1) }).If(fixed == "").Or(fixed),
 		keymap.Run(keymap.Slower, func() tea.Cmd { return c.stepRate(traffic, -1) }).If(fixed == "").Or(fixed),
 		keymap.Run(keymap.Edit, c.editNode),
-		keymap.On(keymap.Code, func() { overlay.Markdown(c.Screen, "the code", code) }).
-			If(strings.TrimSpace(code) != "").Or(`this lab's guide has no section "The code"`),
+		keymap.On(keymap.Code, func() { overlay.Code(c.Screen, code) }).
+			If(!code.Empty()).Or(`this lab's guide has no section "The code"`),
 		keymap.On(keymap.Scenario, func() { c.Offer("scenarios", c.scenarios()) }).
 			If(len(c.Lab.Study.Scenarios) > 0).Or("this lab has no scenarios"),
 		keymap.On(keymap.Output, func() { actions.ShowOutput(c.Queue.Last) }).
@@ -47,6 +46,23 @@ func (c *Commands) Keys() []keymap.Binding {
 		keymap.Run(keymap.Copy, c.copy).
 			If(marked.Text != "" || c.Queue.Last != nil).
 			Or("nothing is selected: select a line or a node with the arrow keys"))
+}
+
+// openShell opens the shell of the marked node. If no node is marked, or that node has no shell, it opens the lab's.
+func (c *Commands) openShell() tea.Cmd {
+	actions, node := c.Lab.Actions, c.Tabs.Marked().Node
+	if node == "" || !c.Lab.HasShell(node) {
+		return actions.Do(actions.Of(actions.Lines().LabShell()))
+	}
+	return actions.Do(actions.Of(actions.Lines().Shell(node)))
+}
+
+// code returns the code that the lab runs, or for a replay that of the catalogue.
+func (c *Commands) code() trylist.Code {
+	if session := c.Lab.Feed.Session; session.Replay {
+		return session.Code
+	}
+	return c.Lab.Design.Shown().Code
 }
 
 // jump is how far the keys for earlier and later move.

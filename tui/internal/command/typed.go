@@ -67,8 +67,12 @@ func (c *Commands) Run(line string) tea.Cmd {
 	}
 
 	name := strings.Join(words[:min(len(words), 2)], " ")
-	interactive := name == "lab exec" && (shell == nil || shell.NeedsTerminal(words))
-	return c.runDdsctl(name, act.Act{Args: words, Terminal: onTerminal || interactive || name == "lab shell"})
+	runsProgram := name == "lab exec" || (name == "lab shell" && slices.Contains(words, "--"))
+	interactive := name == "lab shell"
+	if runsProgram {
+		interactive = shell == nil || shell.NeedsTerminal(words)
+	}
+	return c.runDdsctl(name, act.Act{Args: words, Terminal: onTerminal || interactive})
 }
 
 // runDdsctl runs a command of ddsctl, whose name is its first two words.

@@ -16,6 +16,8 @@ const (
 	Logged
 	// Design needs a lab whose design the user may see and change.
 	Design
+	// Source needs a lab whose code the user may see. It can be a recorded one.
+	Source
 	// Catalogue needs the freedom to choose another lab.
 	Catalogue
 	// Lab needs any lab on display, also a recorded one.
@@ -27,7 +29,7 @@ type Mode map[Need]string
 
 // Refusal returns why a key with some needs does not apply, or "" if it does.
 func (m Mode) Refusal(needs Need) string {
-	for _, need := range []Need{Lab, Live, Commands, Logged, Design, Catalogue} {
+	for _, need := range []Need{Lab, Live, Commands, Logged, Design, Source, Catalogue} {
 		if needs&need != 0 && m[need] != "" {
 			return m[need]
 		}

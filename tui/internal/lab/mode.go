@@ -9,7 +9,9 @@ import (
 
 // Mode returns which keys apply to the lab at the moment.
 func (l *Lab) Mode() keymap.Mode {
-	mode := keymap.Mode{keymap.Design: l.WhyNoDesign(), keymap.Catalogue: l.whyNoCatalogue()}
+	mode := keymap.Mode{
+		keymap.Design: l.WhyNoDesign(), keymap.Source: l.whyNoSource(), keymap.Catalogue: l.whyNoCatalogue(),
+	}
 	refuse := func(reason string, needs ...keymap.Need) {
 		for _, need := range needs {
 			mode[need] = reason
@@ -18,7 +20,8 @@ func (l *Lab) Mode() keymap.Mode {
 
 	switch f := l.Feed; {
 	case l.Absent:
-		refuse("no lab is open", keymap.Lab, keymap.Live, keymap.Commands, keymap.Logged, keymap.Design)
+		refuse("no lab is open", keymap.Lab, keymap.Live, keymap.Commands, keymap.Logged, keymap.Design,
+			keymap.Source)
 	case f.Session.Replay || l.services.Queue.Commander == nil:
 		refuse("this is a recording: that key needs a live lab", keymap.Live, keymap.Commands)
 	case f.Paused():
@@ -53,6 +56,19 @@ func (l *Lab) WhyNoDesign() string {
 		return "not available during a lesson: 9 returns to it"
 	case !l.Design.Changeable():
 		return "this needs a lab that ddsctl has started, and its files"
+	}
+	return ""
+}
+
+// whyNoSource returns why the lab's code cannot be read, or "" if it can.
+func (l *Lab) whyNoSource() string {
+	switch {
+	case !l.Feed.Session.Replay:
+		return l.WhyNoDesign()
+	case l.Feed.Snapshot.Concealed:
+		return "not available during an incident"
+	case l.Feed.Session.Code.Empty():
+		return "the recording is not of a lab of the catalogue, so ddsctl does not have its code"
 	}
 	return ""
 }

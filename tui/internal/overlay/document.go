@@ -15,15 +15,18 @@ import (
 type document struct {
 	screen   *screen.Screen
 	title    string
+	keys     string // the help in its frame
 	markdown string
 	text     *pane.Guide
 	width    int // for which text was wrapped
 	scroll   pane.Scroll
 }
 
+const scrollKeys = "↑↓: scroll   esc: close"
+
 // Markdown opens a text, which may contain code.
 func Markdown(s *screen.Screen, title, markdown string) {
-	s.Overlay = &document{screen: s, title: title, markdown: markdown}
+	s.Overlay = &document{screen: s, title: title, keys: scrollKeys, markdown: markdown}
 }
 
 func (d *document) Update(msg tea.Msg) tea.Cmd {
@@ -35,7 +38,7 @@ func (d *document) Update(msg tea.Msg) tea.Cmd {
 
 func (d *document) Draw(r cell.Region) {
 	const widest, margins = 104, 4
-	box := d.screen.Window(r, widest, r.H, d.title, "↑↓: scroll   esc: close")
+	box := d.screen.Window(r, widest, r.H, d.title, d.keys)
 	if d.width != box.W { // a guide cuts long lines of code
 		d.width = box.W
 		d.text = pane.NewGuide(wrapCode(d.markdown, box.W-margins))
@@ -46,14 +49,16 @@ func (d *document) Draw(r cell.Region) {
 // wrapCode breaks the long lines in the fenced blocks of a Markdown text. In a diff, each part keeps the line's sign.
 func wrapCode(markdown string, width int) string {
 	var lines []string
-	fenced, isDiff := false, false
+	fence, isDiff := "", false // of the open block
 	for line := range strings.SplitSeq(markdown, "\n") {
-		if strings.HasPrefix(line, "```") {
-			fenced, isDiff = !fenced, strings.HasPrefix(strings.TrimLeft(line, "`"), "diff")
-			lines = append(lines, line)
-			continue
+		inBlock := fence != ""
+		switch language := strings.TrimLeft(line, "`"); {
+		case !inBlock && strings.HasPrefix(line, "```"):
+			fence, isDiff = strings.TrimSuffix(line, language), strings.HasPrefix(language, "diff")
+		case inBlock && strings.HasPrefix(line, fence):
+			fence, inBlock = "", false
 		}
-		if !fenced {
+		if !inBlock {
 			lines = append(lines, line)
 			continue
 		}

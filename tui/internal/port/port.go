@@ -8,6 +8,7 @@ import (
 	"os/exec"
 
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/trylist"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
@@ -32,7 +33,7 @@ type Commander interface {
 	Terminal(lab string, args []string) *exec.Cmd
 	// Complete returns possible completions of the last argument.
 	Complete(ctx context.Context, lab string, args []string) []string
-	// NeedsTerminal reports whether the command of `lab exec` reads keys.
+	// NeedsTerminal reports whether the command of `lab exec` or `lab shell --` reads keys.
 	NeedsTerminal(args []string) bool
 
 	// Shell runs a command line of a guide, which may call other programs, too.
@@ -74,6 +75,8 @@ type Session struct {
 	Logs    Logs
 	Study   Study
 	Lesson  Lesson // nil if the lab has no guide
+	// Code is that of a replay. A running lab has its code in its Controls.
+	Code trylist.Code
 	// Past contains what an earlier dashboard has seen of the lab, oldest first.
 	Past []telemetry.Snapshot
 	// HasShell reports whether a container has a shell. It is nil if that cannot be found out.

@@ -207,6 +207,7 @@ Temporary helpers:
   - TestAHelperJoinsOnlyTheNamespacesOfALab
   - TestRequestsBetweenSidecarsAreRead
   - TestALessonNeedsOnlyDdsctlOnThePath
+  - TestTheLabsShellHasTheRealClientsAndLeavesNothingBehind
 
 Hostile responses:
   - TestAnAnswerWithoutAnEndIsCutOff

@@ -1,0 +1,15 @@
+services:
+  check:
+    read_only: true
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    tmpfs: [/tmp]
+    image: ddsctl/shell
+    entrypoint:
+      - bash
+      - -ec
+      - |
+        curl --version; dig -v; nc -h; jq --version
+        redis-cli --version; etcdctl version; mariadb --version; kcat -V
+        memccat --version; memcdump --version; memcstat --version
+    deploy: {mode: replicated-job}
