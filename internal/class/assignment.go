@@ -65,6 +65,12 @@ type Acceptance struct {
 	Time time.Time `json:"time,omitzero"`
 }
 
+// AcceptanceOf returns the acceptance of a student's mark in a LAB/EXERCISE.
+func AcceptanceOf(student, exercise string) Acceptance {
+	lab, id, _ := strings.Cut(exercise, "/")
+	return Acceptance{Student: student, Lab: lab, Exercise: id}
+}
+
 // Has reports whether the assignment names an exercise or its lab.
 func (a Assignment) Has(lab, exercise string) bool {
 	return slices.ContainsFunc(a.Exercises, func(name string) bool {

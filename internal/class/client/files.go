@@ -16,7 +16,7 @@ func InProcess(dial func(context.Context) (net.Conn, error), stop func()) *Clien
 		DialContext:         func(ctx context.Context, _, _ string) (net.Conn, error) { return dial(ctx) },
 		MaxIdleConnsPerHost: 64,
 	}
-	c := &Client{server: "http://data-folder", http: &http.Client{Transport: transport}, stop: stop}
+	c := &Client{server: inProcess, http: &http.Client{Transport: transport}, stop: stop}
 	c.agreed.Store(true) // the server is this program
 	return c
 }
@@ -37,3 +37,9 @@ func (c *Client) SubmitFor(ctx context.Context, id string, s class.Submission, r
 func (c *Client) LabArchive(ctx context.Context, o class.Offer) ([]byte, error) {
 	return c.archive(ctx, "/api", o)
 }
+
+// inProcess is the address of a server in this process.
+const inProcess = "http://data-folder"
+
+// IsServed reports whether the client reaches its class through a running server.
+func (c *Client) IsServed() bool { return c.server != inProcess }

@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/class/client"
+	"github.com/ddsctl/ddsctl/internal/class/settle"
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
@@ -90,7 +92,25 @@ func (o classAcceptOptions) accept(ctx context.Context, con *console.Console, c 
 	case len(o.exercises) > 0:
 		return o.acceptExercises(ctx, con, c, rows)
 	}
-	return o.settle(ctx, con, c, rows, before.Attention)
+
+	request := settle.Request{
+		Students: rows, IsEverybody: o.all, Assignments: o.assignments, WithoutUpload: o.withoutUpload, Undo: o.undo,
+	}
+	settled, err := request.Apply(ctx, c, before.Attention)
+	if err != nil {
+		return err
+	}
+
+	var names []string
+	for _, row := range settled {
+		names = append(names, row.Name)
+	}
+	state := "no longer listed"
+	if o.undo {
+		state = "listed again"
+	}
+	con.Say("%s: %s", state, cmp.Or(strings.Join(names, ", "), "nobody"))
+	return nil
 }
 
 func (o classAcceptOptions) acceptExercises(ctx context.Context, con *console.Console, c *client.Client,
@@ -102,7 +122,7 @@ func (o classAcceptOptions) acceptExercises(ctx context.Context, con *console.Co
 	}
 	for _, name := range o.exercises {
 		for _, row := range rows {
-			if err := change(ctx, acceptanceOf(row.ID, name)); err != nil {
+			if err := change(ctx, class.AcceptanceOf(row.ID, name)); err != nil {
 				return err
 			}
 		}
@@ -122,13 +142,8 @@ func (o classAcceptOptions) acceptExercises(ctx context.Context, con *console.Co
 	return nil
 }
 
-func acceptanceOf(student, exercise string) class.Acceptance {
-	lab, id, _ := strings.Cut(exercise, "/")
-	return class.Acceptance{Student: student, Lab: lab, Exercise: id}
-}
-
 func sayAccepted(ctx context.Context, con *console.Console, c *client.Client, row board.Row, exercise string) error {
-	a := acceptanceOf(row.ID, exercise)
+	a := class.AcceptanceOf(row.ID, exercise)
 	m, err := markOf(ctx, c, row, a.Lab, a.Exercise)
 	if err != nil {
 		return err

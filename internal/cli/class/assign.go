@@ -13,8 +13,10 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/assign"
 	"github.com/ddsctl/ddsctl/internal/class/board"
+	"github.com/ddsctl/ddsctl/internal/class/classfile"
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/class/handout"
+	"github.com/ddsctl/ddsctl/internal/class/host"
 	"github.com/ddsctl/ddsctl/internal/class/member"
 	"github.com/ddsctl/ddsctl/internal/class/taught"
 	"github.com/ddsctl/ddsctl/internal/cli/command"
@@ -169,17 +171,17 @@ func classAssign(ctx context.Context, con *console.Console, o classAssignOptions
 	defer c.Close()
 	if o.file != "" && o.labs == "" {
 		var warning string
-		if o.labs, warning, err = labsForFile(ctx, c, o.data); err != nil {
+		if o.labs, warning, err = host.LabsForFile(ctx, c, lastLabs(o.data)); err != nil {
 			return err
 		}
 		if warning != "" {
 			defer con.Warn(warning) // last, so that it is seen
 		}
 	}
-	var posted classFile
+	var posted classfile.Posting
 	do := func(voice *console.Console, c *client.Client, _ board.Export) (err error) {
 		if err = changeAssignments(ctx, voice, c, o); err == nil && o.file != "" {
-			posted, err = classFileOf(ctx, con, c, o.file)
+			posted, err = classfile.Fetch(ctx, c, o.file, con.Warn)
 		}
 		return err
 	}
@@ -192,9 +194,9 @@ func classAssign(ctx context.Context, con *console.Console, o classAssignOptions
 		return err
 	}
 	if !o.dryRun {
-		err = posted.write(con, o.file)
+		err = writeClassFile(con, posted, o.file)
 	}
-	for _, lab := range posted.withheld {
+	for _, lab := range posted.Withheld {
 		con.Say("the class file does not have your lab %s, because it is not assigned", lab)
 	}
 	return err

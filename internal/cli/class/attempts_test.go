@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/classfile"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
@@ -35,7 +36,7 @@ func newCourse(t *testing.T) course {
 	a.enrol(ada, bob, cy)
 	a.ok("assign", ownTask, "--name", "week-1", "--labs", a.labs, "--file", a.file)
 
-	posted, err := readClassFile(a.file)
+	posted, err := classfile.Load(a.file)
 	require.NoError(t, err)
 	return course{a, posted.Labs[0].Version}
 }

@@ -6,16 +6,11 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/attention"
 	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
-)
-
-// The kinds of class.Attention that commands treat in their own way.
-const (
-	lateWork    = "late"
-	missingWork = "missing"
 )
 
 // sayAttention prints the people who need attention to stderr, so that an export on stdout stays whole. The commands
@@ -32,7 +27,7 @@ func sayAttention(con *console.Console, data string, entries []class.Attention) 
 func sayNewAttention(con *console.Console, data string, before, after board.Export) {
 	entries := slices.DeleteFunc(slices.Clone(after.ByReason), func(e class.Attention) bool {
 		return slices.ContainsFunc(before.ByReason, func(old class.Attention) bool {
-			isSameWork := e.Kind == lateWork || slices.Equal(e.Exercises, old.Exercises)
+			isSameWork := attention.Kind(e.Kind) == attention.Late || slices.Equal(e.Exercises, old.Exercises)
 			return e.Kind == old.Kind && e.Assignment == old.Assignment && isSameWork
 		})
 	})

@@ -3,11 +3,6 @@ package class
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
-	"io"
-	"os"
-	"path/filepath"
 
 	"github.com/spf13/cobra"
 
@@ -15,9 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/class/gradechange"
 	"github.com/ddsctl/ddsctl/internal/class/host"
-	"github.com/ddsctl/ddsctl/internal/class/store"
 	"github.com/ddsctl/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/lib/atomicfile"
 )
 
 // grading runs a command that can change grades. It compares the exports before and after, so it tells whose grades
@@ -68,7 +61,11 @@ func (g grading) apply(ctx context.Context, con *console.Console, c *client.Clie
 	}
 	switch {
 	case g.dryRun:
-		return onCopy(ctx, c, host.Config{Labs: g.labs, Errors: con.Stderr}, change)
+		config := host.Config{Labs: g.labs, Errors: con.Stderr}
+		if err := addIncidents(&config); err != nil {
+			return err
+		}
+		return host.OnCopy(ctx, c, config, change)
 	case g.labs == "":
 		return change(c)
 	}
@@ -94,50 +91,4 @@ func (g grading) report(con *console.Console, before, after board.Export, isDone
 	if g.dryRun && isDone {
 		con.Say("nothing was changed yet, because of --dry-run")
 	}
-}
-
-var errNoCopy = errors.New("the grades cannot be shown, because the class cannot be copied")
-
-// onCopy calls use with a temporary copy of a class, which is opened with config. It closes c before, unless it returns
-// errNoCopy.
-func onCopy(ctx context.Context, c *client.Client, config host.Config, use func(*client.Client) error) (err error) {
-	if config.Data, err = os.MkdirTemp("", "ddsctl-class-"); err != nil {
-		return fmt.Errorf("%w: %w", errNoCopy, err)
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(config.Data)) }()
-	backup := filepath.Join(config.Data, "class.db")
-	err = atomicfile.Write(backup, 0o600, func(w io.Writer) error {
-		_, err := c.Backup(ctx, w)
-		return err
-	})
-	if err == nil {
-		err = errors.Join(store.Restore(config.Data, backup), addIncidents(&config))
-	}
-	if err != nil {
-		return fmt.Errorf("%w: %w", errNoCopy, err)
-	}
-	original, err := c.Overview(ctx)
-	if err != nil {
-		return fmt.Errorf("%w: %w", errNoCopy, err)
-	}
-	errOther := fmt.Errorf("%w: its etcd cluster has it under another prefix", errNoCopy)
-	copied, err := host.Open(ctx, config)
-	switch {
-	case errors.Is(err, host.ErrNoClass):
-		return errOther
-	case err != nil && config.Labs == "": // otherwise the mistake is probably in a lab
-		return fmt.Errorf("%w: %w", errNoCopy, err)
-	case err != nil:
-		return err
-	}
-	defer copied.Close()
-	same, err := copied.Overview(ctx)
-	if err != nil {
-		return err
-	}
-	if !same.Made.Equal(original.Made) {
-		return errOther
-	}
-	c.Close()
-	return use(copied)
 }

@@ -186,11 +186,16 @@ func (o classImportOptions) importInto(ctx context.Context, c *client.Client, fi
 func (o classImportOptions) tryImport(ctx context.Context, con *console.Console, c *client.Client,
 	files []intake.File,
 ) (r importReport, err error) {
-	err = onCopy(ctx, c, host.Config{}, func(copied *client.Client) (err error) {
+	var config host.Config
+	if err := addIncidents(&config); err != nil {
+		return r, err
+	}
+
+	err = host.OnCopy(ctx, c, config, func(copied *client.Client) (err error) {
 		r, err = o.importInto(ctx, copied, files)
 		return err
 	})
-	if errors.Is(err, errNoCopy) {
+	if errors.Is(err, host.ErrNoCopy) {
 		con.Warn(err.Error())
 		return o.listOnly(ctx, c, files)
 	}

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/classfile"
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/class/member"
 	"github.com/ddsctl/ddsctl/internal/class/secret"
@@ -51,7 +52,7 @@ then gets the points that you have submitted.`,
   ddsctl class join 'https://192.0.2.1:8443/join#token=...' --as 0123456789abcdef`,
 		Args: command.Positional(cobra.ExactArgs(1)),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if isClassFile(args[0]) {
+			if classfile.IsMeant(args[0]) {
 				command.Unused(cmd, "with a class file", "as")
 				return joinByFile(cmd.Context(), con, args[0], name, again)
 			}

@@ -13,7 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/classfile"
 	"github.com/ddsctl/ddsctl/internal/class/handout"
+	"github.com/ddsctl/ddsctl/internal/class/host"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
@@ -65,7 +67,7 @@ func (a *author) addLab(name string) {
 // answers returns the submission of a student who gives these answers to the first question of the posted lab.
 func (a *author) answers(keys ...string) class.Submission {
 	const id = "after-save"
-	posted, err := readClassFile(a.file)
+	posted, err := classfile.Load(a.file)
 	require.NoError(a.t, err)
 	if len(posted.Labs) > 0 { // otherwise it is no longer assigned, and the work is from before
 		a.version = posted.Labs[0].Version
@@ -125,7 +127,7 @@ func (a *author) update(changes string) (said string) {
 
 // postedGuide returns the guide that a student gets from the class file.
 func (a *author) postedGuide() string {
-	posted, err := readClassFile(a.file)
+	posted, err := classfile.Load(a.file)
 	require.NoError(a.t, err)
 	files, err := handout.Files(posted.Labs[0].Archive)
 	require.NoError(a.t, err)
@@ -249,7 +251,7 @@ func TestAClassFileHasTheLabsAsTheyAreOrSaysSo(t *testing.T) {
 	require.NotContains(t, post(), "warning")
 	a.edit("guide.md", "CORRECTED", "AGAIN")
 	require.Contains(t, post(), "warning: the class file lacks your changes to lag: restart the server with --labs")
-	require.NoError(t, os.Remove(labsNote(a.data))) // as in a class of a released version
+	require.NoError(t, os.Remove(host.LabsNote(a.data))) // as in a class of a released version
 	require.Contains(t, post(), "warning: the class file has your labs as the class last got them; if they have")
 }
 
@@ -257,7 +259,7 @@ func TestAClassFileHasOnlyTheLabsThatAreAssigned(t *testing.T) {
 	a := newAuthor(t)
 	a.addLab("final-exam")
 	posted := func() (labs []string) {
-		file, err := readClassFile(a.file)
+		file, err := classfile.Load(a.file)
 		require.NoError(t, err)
 		for _, lab := range file.Labs {
 			labs = append(labs, lab.Lab)
@@ -286,7 +288,7 @@ func TestALabWithoutExercisesCanBeAssignedAndChangesNoGrade(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(a.labs, "demo", "lab.yaml"), lab, 0o600))
 
 	require.NotContains(t, a.ok("assign", "demo", "--labs", a.labs, "--file", a.file), "attention")
-	posted, err := readClassFile(a.file)
+	posted, err := classfile.Load(a.file)
 	require.NoError(t, err)
 	require.Len(t, posted.Labs, 2)
 	require.Equal(t, before, a.filled())
@@ -296,7 +298,7 @@ func TestAClassFileSaysWhichLabsNeedTrust(t *testing.T) {
 	a := newAuthor(t)
 	a.edit("compose.yaml", "redis}", "redis, privileged: true}")
 	a.ok("assign", "--file", a.file)
-	posted, err := readClassFile(a.file)
+	posted, err := classfile.Load(a.file)
 	require.NoError(t, err)
 	require.True(t, posted.Labs[0].Unconfined)
 }

@@ -60,9 +60,6 @@ func mayHaveClass(data string) bool {
 	})
 }
 
-// isServed reports whether a client reaches its class through a running server.
-func isServed(c *client.Client) bool { return c.Server() != client.InProcess(nil, nil).Server() }
-
 func noClass(data string) error {
 	return hint.Wrap(fmt.Errorf("there is no class in %s", data),
 		"create one with `ddsctl class roster --import FILE --class NAME` or `ddsctl class serve`, "+

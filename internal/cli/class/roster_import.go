@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/class/client"
+	"github.com/ddsctl/ddsctl/internal/class/host"
 	"github.com/ddsctl/ddsctl/internal/class/roster"
 	"github.com/ddsctl/ddsctl/internal/console"
 )
@@ -80,7 +81,7 @@ func importRoster(ctx context.Context, con *console.Console, c *client.Client, l
 		_, err := copied.Import(ctx, class.RosterRequest{Students: list.students, Match: o.match})
 		return err
 	})
-	if errors.Is(err, errNoCopy) {
+	if errors.Is(err, host.ErrNoCopy) {
 		con.Warn(err.Error())
 		return nil
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/classfile"
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
@@ -145,7 +146,7 @@ func TestATaskOfTheInstructorsLabHasItsPrerequisitesAndItsDiff(t *testing.T) {
 	require.Contains(t, a.output("assign", "lag/own-writes", "--labs", a.labs, "--file", a.file),
 		"lag/own-writes also needs after-save")
 
-	posted, err := readClassFile(a.file)
+	posted, err := classfile.Load(a.file)
 	require.NoError(t, err)
 	a.handsIn(ada, exercise.Evidence{
 		Lab: "lag", LabVersion: posted.Labs[0].Version, Exercise: "own-writes",
