@@ -48,6 +48,7 @@ func TestAReleasedAssignmentOfAWholeLabKeepsItsExercises(t *testing.T) {
 			lab, _, _ := strings.Cut(name, "/")
 			assignment.Exercises = append(assignment.Exercises, lab)
 		}
+		assignment = assignment.Migrated()
 		var included []string
 		for lab, exercises := range today {
 			for _, e := range exercises {

@@ -14,8 +14,10 @@ type Assignment struct {
 	Name string `json:"name"`
 	// Exercises lists whole labs (LAB) and single exercises (LAB/EXERCISE).
 	Exercises []string `json:"exercises"`
-	// Edition is that of its whole labs when they were chosen. The server sets it.
-	Edition int `json:"edition,omitempty"`
+	// LeftOut lists the exercises (LAB/EXERCISE) that the catalogue has added to its whole labs since they were chosen.
+	// Edition is the version of the catalogue up to which that list is complete. The server sets both.
+	LeftOut []string `json:"left_out,omitempty"`
+	Edition int      `json:"edition,omitempty"`
 	// Added has the time at which it got each exercise (LAB/EXERCISE) that it lacked at first. The server sets it.
 	Added map[string]time.Time `json:"added,omitempty"`
 	// Due is zero if the exercises can be submitted at any time. Zone is the time zone in which the instructor gave it,
@@ -79,13 +81,9 @@ func (a Assignment) Has(lab, exercise string) bool {
 	})
 }
 
-// Includes reports whether an exercise belongs to the assignment. One that the catalogue has added to an assigned lab
-// since then does not.
+// Includes reports whether an exercise belongs to the assignment.
 func (a Assignment) Includes(lab, exercise string) bool {
-	if !a.Has(lab, exercise) {
-		return false
-	}
-	return EditionOf(lab, exercise) <= a.Edition || slices.Contains(a.Exercises, lab+"/"+exercise)
+	return a.Has(lab, exercise) && !slices.Contains(a.LeftOut, lab+"/"+exercise)
 }
 
 // DueFor returns when the assignment is due for a student: the latest time of the student's extensions.

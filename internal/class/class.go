@@ -89,8 +89,8 @@ type Exercise struct {
 	Evidence string `json:"evidence,omitempty"`
 	// Size is the size in bytes of evidence that is too large to submit. It is 0 for all other evidence.
 	Size int `json:"size,omitempty"`
-	// Wrong is the number of different wrong answers to a question before it was passed. Older versions of ddsctl leave
-	// it out.
+	// Wrong is the number of different wrong answers to a question before it was passed, or nil if the submission
+	// does not report it.
 	Wrong *int `json:"wrong,omitempty"`
 	// LabVersion is the version of the lecturer's lab that the evidence is from, or "" for the catalogue's.
 	LabVersion string `json:"lab_version,omitempty"`
@@ -118,10 +118,26 @@ type Record struct {
 	Answers   map[string][]Answer `json:"answers,omitempty"`
 	// Attempts has the digests of the submission's Attempts.
 	Attempts map[string]string `json:"attempts,omitempty"`
-	// Stored is when the class stored the record, by its own clock. It is zero in the records of older versions.
+	// Stored is when the class stored the record, by its own clock. It is zero if that is not known.
 	Stored time.Time `json:"stored,omitzero"`
 	// Import is set if the submission is from a file. Received is then by the student's clock.
 	Import *Import `json:"import,omitempty"`
+	// Trusted is set if the points count without their evidence, and OwnClock if Received may be the student's own
+	// claim although there is no Import. Only Migrated sets them.
+	Trusted, OwnClock bool `json:"-"`
+}
+
+// Migrated returns a loaded record in today's form. A stored record is never rewritten, so the store calls this
+// whenever it reads one.
+//
+// Versions that did not write Stored gave points without evidence, and those stay. They also imported work files
+// without saying so.
+func (r Record) Migrated() Record {
+	if r.Stored.IsZero() {
+		r.Trusted = true
+		r.OwnClock = r.Received.Equal(r.Time)
+	}
+	return r
 }
 
 // Receipt is the response that the student gets. It depends only on the Record, so sending a submission again returns

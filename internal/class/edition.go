@@ -3,7 +3,8 @@ package class
 import "slices"
 
 // This file knows which exercises were added to released labs of the catalogue, so that an update of ddsctl does not
-// change the total of an assignment that names a whole lab.
+// change the total of an assignment that names a whole lab. An assignment is migrated when it is loaded, so no other
+// code knows editions.
 
 // additions lists them. Once an edition is released, further exercises need a higher number.
 var additions = []struct {
@@ -33,22 +34,35 @@ var additions = []struct {
 	{3, []string{"etcd-locks"}, []string{"need-an-election"}},
 }
 
-// EditionOf returns the edition that has added an exercise to its lab, or 0 if the lab has always had it.
-func EditionOf(lab, exercise string) int {
+// Migrated returns a loaded assignment in today's edition: what its whole labs have got since then is left out.
+func (a Assignment) Migrated() Assignment {
+	stored := a.Edition
+	a.LeftOut = slices.Clone(a.LeftOut)
 	for _, added := range additions {
-		if slices.Contains(added.labs, lab) && slices.Contains(added.exercises, exercise) {
-			return added.edition
+		for _, lab := range added.labs {
+			if added.edition <= stored || !slices.Contains(a.Exercises, lab) {
+				continue
+			}
+
+			a.Edition = max(a.Edition, added.edition)
+			for _, id := range added.exercises {
+				if name := lab + "/" + id; !slices.Contains(a.Exercises, name) {
+					a.LeftOut = append(a.LeftOut, name)
+				}
+			}
 		}
 	}
-	return 0
+	return a
 }
 
-// LatestEdition returns the last edition that has changed one of some labs, or 0.
-func LatestEdition(labs []string) (latest int) {
-	for _, added := range additions {
-		if slices.ContainsFunc(labs, func(lab string) bool { return slices.Contains(added.labs, lab) }) {
-			latest = max(latest, added.edition)
-		}
+// Replacing returns a new or changed assignment as it is stored. Its whole labs have all of today's exercises, unless
+// only the rules of old change. old is the zero value for a new assignment.
+func (a Assignment) Replacing(old Assignment) Assignment {
+	a.Edition = 0
+	a.Edition = a.Migrated().Edition
+	a.LeftOut = nil
+	if slices.Equal(old.Exercises, a.Exercises) {
+		a.LeftOut = old.LeftOut
 	}
-	return latest
+	return a
 }

@@ -103,6 +103,7 @@ func (b *Board) columns(opened []string) ([]string, map[string]int) {
 type Due struct {
 	Name      string    `json:"name"`
 	Exercises []string  `json:"exercises"`
+	LeftOut   []string  `json:"left_out,omitempty"`
 	Edition   int       `json:"edition,omitempty"`
 	Due       time.Time `json:"due,omitzero"` // with the student's extension
 	Zone      string    `json:"zone,omitempty"`
@@ -120,6 +121,14 @@ type Due struct {
 	Excused bool `json:"excused,omitempty"`
 }
 
+// Rules returns the assignment as it applies to the student.
+func (d Due) Rules() class.Assignment {
+	return class.Assignment{
+		Exercises: d.Exercises, LeftOut: d.LeftOut, Edition: d.Edition,
+		Due: d.Due, Late: d.Late, WrongCost: d.WrongCost, Tries: d.Tries,
+	}.Migrated() // a student's machine stores it
+}
+
 // Due returns the assignments of a student, the earliest due time first.
 func (b *Board) Due(id string) []Due {
 	list := []Due{}
@@ -133,7 +142,7 @@ func (b *Board) Due(id string) []Due {
 		if a.Personal {
 			d.Seeds = map[string]string{}
 		}
-		d.Edition = a.Edition
+		d.LeftOut, d.Edition = a.LeftOut, a.Edition
 		d.Excused = a.Excuses(s.Student)
 		d.Extended = d.Due.After(a.Due)
 		for _, slug := range labs {

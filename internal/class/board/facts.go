@@ -18,6 +18,7 @@ type fromFile struct {
 // newClaim returns what a record claims about an exercise.
 func newClaim(r class.Record, id string) claim {
 	c := claim{Exercise: r.Exercises[id], received: r.Received, stored: r.Stored, key: r.Key, answers: r.Answers[id]}
+	c.trusted = r.Trusted
 	if r.Import == nil {
 		return c
 	}
@@ -44,14 +45,14 @@ type fact struct {
 	received time.Time
 	key      string
 	file     *fromFile
-	// stored is when the class first stored it. It is zero if an older ddsctl did, which counted some points without
-	// evidence. Those stay.
-	stored time.Time
+	// stored is when the class first stored it. trusted is set if its points count without evidence.
+	stored  time.Time
+	trusted bool
 }
 
 func factOf(c claim) fact {
 	said := statement{points: c.Points, passed: c.Passed != nil, evidence: c.Evidence, part: c.Part, large: c.Size > 0}
-	return fact{statement: said, received: c.received, key: c.key, file: c.file, stored: c.stored}
+	return fact{statement: said, received: c.received, key: c.key, file: c.file, stored: c.stored, trusted: c.trusted}
 }
 
 func (f fact) compare(other fact) int {
@@ -66,8 +67,9 @@ func (r *result) addFact(f fact) {
 	if i := slices.IndexFunc(r.facts, func(old fact) bool { return old.statement == f.statement }); i >= 0 {
 		old := r.facts[i]
 		stored := slices.MinFunc([]time.Time{old.stored, f.stored}, time.Time.Compare)
+		trusted := old.trusted || f.trusted
 		f = slices.MinFunc([]fact{old, f}, fact.compare)
-		f.stored = stored
+		f.stored, f.trusted = stored, trusted
 		r.facts = slices.Delete(r.facts, i, i+1)
 	}
 	i, _ := slices.BinarySearchFunc(r.facts, f, fact.compare)
@@ -92,9 +94,9 @@ func (r *result) fileAt(received time.Time) *fromFile {
 	return nil
 }
 
-// wasGiven reports whether an older ddsctl has stored a pass with this digest, or with "" a pass without evidence.
-func (r *result) wasGiven(digest string) bool {
+// isTrusted reports whether a pass with this digest, or with "" a pass without one, counts without its evidence.
+func (r *result) isTrusted(digest string) bool {
 	return slices.ContainsFunc(r.facts, func(f fact) bool {
-		return f.passed && f.evidence == digest && f.stored.IsZero()
+		return f.passed && f.evidence == digest && f.trusted
 	})
 }

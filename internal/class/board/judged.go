@@ -103,29 +103,29 @@ func notOurs(lab string) judgement {
 }
 
 // large judges an exercise whose evidence is too large to submit. The class has only its digest, which anybody can
-// invent. So the points count only if an older ddsctl has given them.
+// invent. So the points count only if its record is trusted.
 func (b *Board) large(s *student, lab string, x Exercise, r *result) judgement {
 	proof := r.proof
 	if b.early(s, *proof.Passed) {
 		return verdict(class.Early, "it was passed before the class existed")
 	}
-	isGiven := r.wasGiven(proof.Evidence)
+	isTrusted := r.isTrusted(proof.Evidence)
 	if shared := b.shares(s, lab, x.ID, proof.Evidence, class.Judgement{}); shared.why != "" {
-		shared.first = shared.first && isGiven
+		shared.first = shared.first && isTrusted
 		return shared.judgement(0)
 	}
 	j := verdict(class.Unproved, "the submission says that the evidence has %d KiB, which is too large to submit; "+
 		"ask the student for the file with the SHA-256 %s", proof.Size>>10, proof.Evidence)
-	if isGiven {
+	if isTrusted {
 		j.Verdict, j.unproved = class.Large, j.Why
 	}
 	return j
 }
 
-// unproved judges a passed exercise without evidence. An older ddsctl gave the points if the evidence might have been
-// too large.
+// unproved judges a passed exercise without evidence. A trusted one keeps its points if the evidence might have
+// been too large.
 func unproved(x Exercise, r *result) judgement {
-	if x.Kind != Choice && r.finished.Wrong == nil && r.wasGiven("") {
+	if x.Kind != Choice && r.finished.Wrong == nil && r.isTrusted("") {
 		j := verdict(class.Large, "there is no evidence, and an older ddsctl gave the points because it might have "+
 			"been too large")
 		j.unproved = j.Why

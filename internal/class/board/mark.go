@@ -147,7 +147,7 @@ func (b *Board) earned(lab string, x versioned, a class.Assignment, r *result, a
 	if a.WrongCost == nil && a.Tries == 0 {
 		return cents(max(0, min(solved.Points, most*progress.Share(wrong)-costOf(hints)))), wrong
 	}
-	if solved.Wrong == nil { // an older ddsctl reports only the number of attempts
+	if solved.Wrong == nil { // only the number of attempts is known
 		wrong = max(wrong, solved.Attempts-1)
 	}
 	if a.Tries > 0 && wrong >= a.Tries {

@@ -42,7 +42,7 @@ func (l *lecture) hand(who, exercise string, received int64, e class.Exercise) {
 	e.Worth = 4
 	r := record(who, fmt.Sprint(l.n), "join-barrier", received, map[string]class.Exercise{exercise: e})
 	r.Time = *at(received)
-	l.Submit(r)
+	l.Submit(r.Migrated())
 }
 
 func (l *lecture) mark(who, exercise string) Mark {

@@ -18,12 +18,12 @@ func (b *Board) judgedPart(s *student, lab string, x versioned, r *result, until
 	}
 	found := verdict(class.Unproved, "there is no evidence for the points of a task that was done in part; "+
 		"with an older ddsctl, the student must update it, and check the task again")
-	isGiven := false
+	isTrusted := false
 	for _, f := range r.facts {
 		if f.received.After(until) || f.points < claimed-limit {
 			continue
 		}
-		isGiven = isGiven || f.stored.IsZero() && f.part == ""
+		isTrusted = isTrusted || (f.trusted && f.part == "")
 		digest := f.part
 		if f.passed && !f.large {
 			digest = f.evidence
@@ -35,7 +35,7 @@ func (b *Board) judgedPart(s *student, lab string, x versioned, r *result, until
 			return found
 		}
 	}
-	if isGiven {
+	if isTrusted {
 		return judgement{unproved: "an older ddsctl gave points for a part of the task without evidence"}
 	}
 	return found

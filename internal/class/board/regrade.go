@@ -104,7 +104,7 @@ func (r *result) addAnswer(a answer) {
 }
 
 // answersOf returns the answers that a student has given to the own form of a question before its answer was revealed,
-// the first one first. An older ddsctl has only submitted the right ones, in their evidence.
+// the first one first. A right answer may be only in its evidence.
 func (b *Board) answersOf(p place, r *result) []answer {
 	list := slices.Collect(maps.Values(r.answers))
 	stored := len(list)

@@ -54,6 +54,7 @@ type claim struct {
 	answers  []class.Answer
 	growth   float64   // the factor that has scaled its points to today's worth, or 0
 	stored   time.Time // as in class.Record
+	trusted  bool      // as in class.Record
 	file     *fromFile // nil if the server received it
 }
 
@@ -68,7 +69,7 @@ func (c claim) piece() evidence {
 // isBetterProof reports whether the evidence of a claim replaces that of another. The newest one counts, but evidence
 // that the class cannot see does not take away a mark.
 func (c claim) isBetterProof(other claim) bool {
-	isUnseen := func(c claim) bool { return c.Size > 0 && !c.stored.IsZero() }
+	isUnseen := func(c claim) bool { return c.Size > 0 && !c.trusted }
 	if other.exists() && isUnseen(c) != isUnseen(other) {
 		return isUnseen(other)
 	}

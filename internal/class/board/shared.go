@@ -79,16 +79,15 @@ type owner struct {
 	// stored is when the class first had it. sent is zero if it came only in files: their times are the students' own
 	// claims, and the order of imports is chance, so a file is never first.
 	stored, sent time.Time
-	// ownClock is set if an older ddsctl has imported it, and has taken its time from the file.
+	// ownClock is as in class.Record.
 	ownClock bool
 }
 
 func ownerOf(r class.Record) owner {
-	if r.Import != nil && !r.Stored.IsZero() {
+	if r.Import != nil && !r.Trusted {
 		return owner{student: r.Student, stored: r.Stored}
 	}
-	ownClock := r.Stored.IsZero() && r.Received.Equal(r.Time)
-	return owner{student: r.Student, stored: r.Received, sent: r.Received, ownClock: ownClock}
+	return owner{student: r.Student, stored: r.Received, sent: r.Received, ownClock: r.OwnClock}
 }
 
 // with combines two submissions of one student. o may be the zero value.

@@ -114,7 +114,9 @@ func TestMarksKeepTheirVersionAndTheirShare(t *testing.T) {
 			b.Join(class.Student{ID: "ada", Name: "Ada"})
 			b.Assign(class.Assignment{Name: "quiz", Exercises: []string{"quiz"}, Personal: c.personal})
 			for _, s := range c.sent {
-				b.Submit(record("ada", fmt.Sprint(s.received), "quiz", s.received, map[string]class.Exercise{s.id: s.Exercise}))
+				r := record("ada", fmt.Sprint(s.received), "quiz", s.received,
+					map[string]class.Exercise{s.id: s.Exercise})
+				b.Submit(r.Migrated())
 			}
 			all := b.Export(*at(400))
 			m, row, due := all.Marks[0], all.Students[0], b.Due("ada")[0]

@@ -40,7 +40,7 @@ func NewClass(from class.Overview, now time.Time) Class {
 	c := Class{Name: from.Class, Made: from.Made, Written: now.UTC(), Students: map[string]string{}}
 	for _, a := range from.Assignments {
 		c.Assignments = append(c.Assignments, class.Assignment{
-			Name: a.Name, Exercises: a.Exercises, Edition: a.Edition, Due: a.Due, Zone: a.Zone,
+			Name: a.Name, Exercises: a.Exercises, LeftOut: a.LeftOut, Edition: a.Edition, Due: a.Due, Zone: a.Zone,
 			Late: a.Late, WrongCost: a.WrongCost, Tries: a.Tries, Personal: a.Personal,
 		})
 	}
@@ -151,5 +151,14 @@ func ReadClass(file io.Reader) (c Class, err error) {
 			return c, ErrDamaged
 		}
 	}
-	return c, nil
+	return c.Migrated(), nil
+}
+
+// Migrated returns a loaded class with today's form of its assignments.
+func (c Class) Migrated() Class {
+	c.Assignments = slices.Clone(c.Assignments)
+	for i, a := range c.Assignments {
+		c.Assignments[i] = a.Migrated()
+	}
+	return c
 }

@@ -37,7 +37,7 @@ func Posted(m client.Member) (posted classfile.Class, err error) {
 		return posted, hint.Wrap(fmt.Errorf("read the assignments of %s: %w", m.Class, err),
 			"join again with the file from your instructor: ddsctl class join FILE --name NAME")
 	}
-	return posted, nil
+	return posted.Migrated(), nil
 }
 
 // JoinByFile stores a membership with the assignments and labs of a class file.

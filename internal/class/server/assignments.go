@@ -66,15 +66,20 @@ func (s *Server) assign(w http.ResponseWriter, r *http.Request) {
 		s.broken(w, r, e, err)
 		return
 	}
-	a.Edition = editionOf(a, others)
-	old := slices.IndexFunc(others, func(o class.Assignment) bool { return o.Name == a.Name })
-	if old >= 0 && a.Excused == nil {
-		a.Excused = others[old].Excused
-	}
+
+	var old class.Assignment
 	a.Added = nil
-	if old >= 0 {
-		a.Added = s.addedTo(others[old], a)
+	if i := slices.IndexFunc(others, func(o class.Assignment) bool { return o.Name == a.Name }); i >= 0 {
+		old = others[i]
 	}
+	a = a.Replacing(old)
+	if a.Excused == nil {
+		a.Excused = old.Excused
+	}
+	if old.Name != "" {
+		a.Added = s.addedTo(old, a)
+	}
+
 	if err := s.assignable(a, others); err != nil {
 		s.fail(w, http.StatusUnprocessableEntity, err.Error())
 		return
@@ -108,16 +113,6 @@ func (s *Server) addedTo(old, next class.Assignment) map[string]time.Time {
 		}
 	}
 	return added
-}
-
-// editionOf returns the current edition, unless only the rules of an existing assignment change.
-func editionOf(a class.Assignment, existing []class.Assignment) int {
-	for _, old := range existing {
-		if old.Name == a.Name && slices.Equal(old.Exercises, a.Exercises) {
-			return old.Edition
-		}
-	}
-	return class.LatestEdition(a.Exercises)
 }
 
 // assignable returns an error if the server does not know an exercise of an assignment, or if it belongs to another

@@ -17,8 +17,11 @@ func TestNewStagesDoNotChangeTheTotalOfAnExistingAssignment(t *testing.T) {
 	worth := func(a class.Assignment) int {
 		stages := []board.Exercise{{ID: "take", Worth: 1}, {ID: "every-call", Worth: 2}, {ID: "at-once", Worth: 2}}
 		b := board.New(board.Course{Labs: []board.Lab{{Slug: lab, Exercises: stages}}})
-		a.Edition = editionOf(a, []class.Assignment{stored})
-		b.Assign(a)
+		var old class.Assignment
+		if a.Name == stored.Name {
+			old = stored.Migrated()
+		}
+		b.Assign(a.Replacing(old).Migrated())
 		b.Join(class.Student{ID: "ada"})
 		return b.Due("ada")[0].Worth
 	}

@@ -85,6 +85,6 @@ func (s *Store) Assignments(ctx context.Context) ([]class.Assignment, error) {
 func tellAssignment(kv *mvccpb.KeyValue, tell func(Change)) error {
 	return say(kv, func(a *class.Assignment) {
 		a.Revision = kv.ModRevision
-		tell(Change{Assigned: a})
+		tell(Change{Assigned: new(a.Migrated())})
 	})
 }

@@ -148,7 +148,7 @@ func (s *Store) tell(kv *mvccpb.KeyValue, deleted bool, tell func(Change)) error
 	case kind == "assignment" && len(parts) == 1:
 		return tellAssignment(kv, tell)
 	case kind == "submission" && len(parts) == 2:
-		return say(kv, func(r *class.Record) { tell(Change{Submitted: r}) })
+		return say(kv, func(r *class.Record) { tell(Change{Submitted: new(r.Migrated())}) })
 	}
 	return nil
 }

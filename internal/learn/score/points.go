@@ -151,9 +151,7 @@ func (s Sheet) forecast(standing member.Standing, ex format.Exercise, known boar
 // rules returns the rules of the assignment that has an exercise, or the usual ones.
 func (s Sheet) rules(standing member.Standing, id string) class.Assignment {
 	for _, d := range standing.Assignments {
-		a := class.Assignment{Exercises: d.Exercises, Due: d.Due, Late: d.Late, WrongCost: d.WrongCost, Tries: d.Tries}
-		a.Edition = d.Edition
-		if a.Includes(s.lab, id) {
+		if a := d.Rules(); a.Includes(s.lab, id) {
 			return a
 		}
 	}
