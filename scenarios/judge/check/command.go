@@ -81,7 +81,9 @@ func Run(ctx context.Context, nodes Nodes, c format.Command) Output {
 	switch {
 	case err != nil && late: // the engine's message would quote a whole script
 		err = fmt.Errorf("the command in %s has not ended in time: %w", c.Node, limited.Err())
-	case err != nil && (!down || IsTester(&c)):
+	case down && !IsTester(&c): // as above
+		err = fmt.Errorf("%s is not running, so the check cannot look at it: its log may have the reason", c.Node)
+	case err != nil:
 		err = Unmeasured(err)
 	case err == nil && IsTester(&c) && crashed(exit, text):
 		err = Unmeasured(errors.New(cmp.Or(lastLine(text), "the tester ended without a result")))

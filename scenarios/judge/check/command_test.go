@@ -91,8 +91,12 @@ func TestOnlyAFailureOfTheLabFailsACommand(t *testing.T) {
 		"its own timeout":     {quick, reply{Takes: 2 * time.Second}, expect.Fails, "has not ended in time"},
 		"a missing node":      {ping, reply{Err: fmt.Errorf("redis: %w", engine.ErrNotFound)}, expect.Fails, "redis"},
 		"a node that is down": {ping, reply{Err: engine.ErrConflict}, expect.Fails, ""},
-		"a broken engine":     {ping, reply{Err: errors.New("disk full")}, expect.Unknown, "disk full"},
-		"a crash in a node":   {ping, reply{Exit: 2, Output: traceback}, expect.Fails, "exit code 2"},
+		"no script and no engine in the reason": {
+			ping, reply{Err: fmt.Errorf("run bash -c SCRIPT in container 1f: %w", engine.ErrConflict)}, expect.Fails,
+			"^redis is not running, [a-z :]+$",
+		},
+		"a broken engine":   {ping, reply{Err: errors.New("disk full")}, expect.Unknown, "disk full"},
+		"a crash in a node": {ping, reply{Exit: 2, Output: traceback}, expect.Fails, "exit code 2"},
 
 		"the tester accepts":    {tester, reply{Output: traceback}, expect.Holds, ""},
 		"the tester rejects":    {tester, reply{Exit: 1, Output: "wrong"}, expect.Fails, "exit code 1"},
