@@ -84,8 +84,8 @@ func TestATotalIsTheSumOfItsColumnsAfterPointsHaveChanged(t *testing.T) {
 	c.settled()
 
 	moodle := c.teach("export", "-o", "moodle")
-	require.Contains(t, moodle, "Total (%),lect-stale (of 1),lect-quiz (of 10)")
-	require.Regexp(t, `"1","Ada",81.82,0,9\s+"2","Bob",90.91,0,10\s`, moodle)
+	require.Contains(t, moodle, "Total (%),lect-quiz (of 11)")
+	require.Regexp(t, `"1","Ada",81.82,9\s+"2","Bob",90.91,10\s`, moodle)
 	require.Regexp(t, `Ada +9 of 11 .*\nBob +10 of 11 `, c.teach("roster"))
 	require.Regexp(t, `newest +9 of 9 .*it earned 1 of 1 points before the lab changed`, c.ok(c.bob, "class", "status"))
 	require.Contains(t, c.ok(c.bob, "class", "assignments"), "10 of 11")

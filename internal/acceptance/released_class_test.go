@@ -148,7 +148,9 @@ func TestAReleasedClassWithOwnLabsKeepsItsGrades(t *testing.T) {
 				require.True(t, mark.Counts, "%s: %s/%s: %s", mark.Name, mark.Lab, mark.Exercise, mark.Why)
 			}
 		}
-		marks.NotDue = nil // as after the due time; the release graded all work at once
+		for i := range marks.Columns {
+			marks.Columns[i].NotDue = nil // as after the due time; the release graded all work at once
+		}
 		moodle, _ := gradebook.Find("moodle")
 		var grades strings.Builder
 		_, err = moodle.Write(&grades, marks)

@@ -28,7 +28,7 @@ type Failure struct {
 
 // Protocol is the version of the HTTP API. A client works only with a server that states the same one. Raise it when a
 // client of this version cannot work with the previous server, such as for a new route or a new field of a request.
-const Protocol = 1
+const Protocol = 2
 
 // Info is the public information about a server: GET /api/class.
 type Info struct {
@@ -65,7 +65,7 @@ type Boxed struct {
 // Links are the links of a class, for the instructor: GET /api/links. `class link -o json` prints them, so their JSON
 // must stay compatible.
 type Links struct {
-	// Join is the link for all students. It is "" if the class was created on another machine.
+	// Join is the link for all students. It is "" if it is closed, or the class was created on another machine.
 	Join string `json:"join,omitempty"`
 	// Code is the short form of Join.
 	Code string `json:"code,omitempty"`

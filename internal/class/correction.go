@@ -82,6 +82,11 @@ type SetMark struct {
 	Comment *string `json:"comment,omitempty"`
 }
 
+// ID identifies a mark among those that were set in its exercise.
+func (m SetMark) ID() string {
+	return Digest(fmt.Appendf(nil, "%s %g %s", m.Time.UTC().Format(time.RFC3339Nano), m.Points, m.Reason))[:16]
+}
+
 // The maximum numbers of characters in the reason for a mark, and in a comment.
 const maxReason, maxComment = 200, 1000
 

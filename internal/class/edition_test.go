@@ -8,7 +8,8 @@ import (
 )
 
 func TestAnAssignmentIsMigratedOnceAndKeepsItsExercises(t *testing.T) {
-	stored := Assignment{Exercises: []string{"etcd-locks", "sharding-proxy", "sharding-proxy/key-too-specific"}, Edition: 2}
+	names := []string{"etcd-locks", "sharding-proxy", "sharding-proxy/key-too-specific"}
+	stored := Assignment{Exercises: names, Edition: 2}
 
 	now := stored.Migrated()
 

@@ -61,6 +61,8 @@ type Evidence struct {
 	Files map[string]string `json:"files,omitempty"`
 	// Source has the learner's files of this attempt at a task or a stage. SourceIn reads it, and checks its limits.
 	Source []SourceFile `json:"source,omitempty"`
+	// Failed has the texts of the checks that have failed, for the instructor. Grading ignores it.
+	Failed []string `json:"failed,omitempty"`
 }
 
 // LabVersionOf returns the LabVersion of evidence in JSON, or "" if it cannot be read.
@@ -70,6 +72,15 @@ func LabVersionOf(evidence []byte) string {
 	}
 	_ = json.Unmarshal(evidence, &e)
 	return e.LabVersion
+}
+
+// FailedIn returns the Failed checks of evidence in JSON, or nil if it cannot be read.
+func FailedIn(evidence []byte) []string {
+	var e struct {
+		Failed []string `json:"failed"`
+	}
+	_ = json.Unmarshal(evidence, &e)
+	return e.Failed
 }
 
 // EvidenceVersion is the version of Evidence.

@@ -74,7 +74,7 @@ func TestWhoIsStuckIsShown(t *testing.T) {
 	l := newLecture(t, "Isaac Newton", "Two", "Watching", "Passed")
 	for i := range 4 {
 		l.hand("Isaac Newton", "straggler", int64(1000+i), class.Exercise{Attempts: i + 1})
-		l.hand("Watching", "go-on", int64(1000+i), class.Exercise{Attempts: 10 * (i + 1)})
+		l.hand("Watching", "go-on", int64(1000+i), class.Exercise{Attempts: min(2, i+1)})
 		l.hand("Passed", "straggler", int64(1000+i), class.Exercise{Attempts: i + 1})
 	}
 	l.hand("Two", "straggler", 1000, class.Exercise{Attempts: 2})
@@ -91,7 +91,14 @@ func TestWhoIsStuckIsShown(t *testing.T) {
 		}
 	}
 
-	// A task is checked every few seconds. Whoever has worked on it for minutes is stuck.
-	l.hand("Watching", "go-on", 1400, class.Exercise{Attempts: 100})
-	require.Equal(t, "Watching", l.View().Stuck[0].Name)
+	l.hand("Watching", "go-on", 1004, class.Exercise{Attempts: 3})
+	require.Equal(t, "Watching", l.View().Stuck[0].Name, "three failures of a task in four seconds")
+
+	l.SetMarks("Watching", []class.SetMark{{Lab: "join-barrier", Exercise: "go-on", Comment: new("try again")}})
+	require.Len(t, l.View().Stuck, 2, "a comment settles nothing")
+	l.SetMarks("Watching", []class.SetMark{{Lab: "join-barrier", Exercise: "go-on", Points: 1, Worth: 2}})
+	require.Equal(t, []Stuck{newton}, l.View().Stuck)
+	excused := []class.Excuse{{Student: "Isaac Newton"}}
+	l.Assign(class.Assignment{Name: "one", Exercises: []string{"join-barrier"}, Excused: excused})
+	require.Empty(t, l.View().Stuck)
 }

@@ -41,8 +41,8 @@ func (b *Board) newAttentionList(v View, now time.Time) *attentionList {
 }
 
 // add adds the findings of a student.
-func (l *attentionList) add(s *student, marks []Mark) {
-	b, who := l.board, attention.Person{ID: s.ID, Name: s.Name, Handle: s.Name}
+func (l *attentionList) add(s *student, label string, marks []Mark) {
+	b, who := l.board, attention.Person{ID: s.ID, Name: label, Handle: s.Name}
 	if l.uses[class.Fold(s.Name)] > 1 || strings.HasPrefix(s.Name, "-") || strings.Contains(s.Name, "/") {
 		who.Handle = s.ID
 	}

@@ -45,7 +45,11 @@ func TestTheRosterSaysWhoIsHowFar(t *testing.T) {
 		{ID: "2", Name: "Ada", Last: at(30), Submissions: 2, Passed: 2, Points: 4, Worth: 15, Doubtful: 1, DoubtfulPoints: 1, Labs: []Progress{
 			{Lab: "sharded-redis", Passed: 1, Of: 2, Attempts: 5, Points: 4, Worth: 15}}},
 		{ID: "1", Name: "grace", Last: at(10), Submissions: 1, Passed: 1, Points: 7, Worth: 15, Labs: []Progress{
-			{Lab: "sharded-redis", Passed: 1, Of: 2, Attempts: 8, Points: 7, Worth: 15}}},
+			{Lab: "sharded-redis", Passed: 1, Of: 2, Attempts: 8, Points: 7, Worth: 15}},
+			Stuck: []Stuck{{
+				Student: "1", Name: "grace", Lab: "sharded-redis", Exercise: "eject", Tries: 7,
+				Since: *at(10), Last: *at(10),
+			}}},
 	}, v.Students)
 }
 
@@ -61,7 +65,8 @@ func TestExercisesThatWereNotTouchedAreStillToBeEarned(t *testing.T) {
 
 func TestTheHardestExerciseIsFirst(t *testing.T) {
 	v := lesson().View()
-	require.Equal(t, Hard{Lab: "sharded-redis", Exercise: "eject", Tried: 2, Attempts: 5, Revealed: 1, Score: 0.25}, v.Hardest[0])
+	require.Equal(t, Hard{Lab: "sharded-redis", Exercise: "eject", Tried: 2, Attempts: 5, Revealed: 1, Stuck: 1,
+		Score: 0.25}, v.Hardest[0])
 	require.Equal(t, Hard{Lab: "sharded-redis", Exercise: "share", Tried: 2, Passed: 2, Attempts: 1.5, Share: 1, FirstTry: 1, Score: 0.63}, v.Hardest[1])
 	require.Len(t, v.Hardest, 2, "own-lab is not in the course")
 }

@@ -57,8 +57,8 @@ func (c Course) otherChoices(q class.Regrade, name string, a answer, now version
 		q.Lab, q.Exercise, name, a.Key, then.chosen(q.Lab, a), change)
 }
 
-// WrongChoices returns the wrong answers that a student has given to a question with choices, the first one first.
-// Each is the text of the choice, because keys differ between students in a personal assignment.
+// WrongChoices returns the wrong answers that a student has given to a question, the first one first. Each is a
+// number or the text of a choice, because keys differ between students in a personal assignment.
 func (b *Board) WrongChoices(id, lab, exercise string) (texts []string) {
 	s := b.person(id)
 	if s == nil || s.labs[lab][exercise] == nil {

@@ -77,6 +77,9 @@ type Export struct {
 	Worth map[string]int `json:"worth,omitempty"`
 	// Assigned has the points of each lab in each assignment, by the assignment's name.
 	Assigned map[string]map[string]int `json:"assigned,omitempty"`
+	// Columns are those of a gradebook. Assignment is set if the export has only that one.
+	Columns    []Column `json:"columns"`
+	Assignment string   `json:"-"`
 	// Submissions lists the keys of all submissions by student.
 	Submissions map[string][]string `json:"submissions"`
 	// NotDue is the work that students can still submit on time at Time. It is in the totals of Students, and
@@ -104,15 +107,16 @@ func (b *Board) Export(at time.Time) Export {
 		slices.Sort(out.Submissions[row.ID])
 		out.Marks = b.appendMarks(out.Marks, s)
 		marks := out.Marks[first:]
-		attention.add(s, marks)
+		attention.add(s, row.Label(), marks)
 		out.NotDue = append(out.NotDue, b.partsNotDue(s, marks, at)...)
 		out.Excused = append(out.Excused, b.parts(s, row.Excused, nil)...)
 	}
 	for _, row := range v.Dropped {
-		out.Dropped = append(out.Dropped, row.Name)
+		out.Dropped = append(out.Dropped, row.Label())
 	}
 	out.Labs, out.Worth = b.columns(v.Labs)
 	out.Assigned = b.assignedWorth()
+	out.Columns = b.gradeColumns(out)
 	out.Attention, out.ByReason = attention.ByStudent(), attention.ByReason()
 	return out
 }

@@ -13,11 +13,11 @@ import (
 func (v View) Named(who string) (Row, error) {
 	var found []Row
 	for _, row := range slices.Concat(v.Students, v.Dropped) {
-		if row.ID == who || who != "" && row.Number == who {
+		if row.ID == who || (who != "" && row.Number == who) {
 			return row, nil
 		}
 		same := func(text string) bool { return text != "" && class.Fold(text) == class.Fold(who) }
-		if same(row.Name) || same(row.Email) || same(row.Login) || same(row.CanvasID) {
+		if same(row.Name) || same(row.Label()) || same(row.Email) || same(row.Login) || same(row.CanvasID) {
 			found = append(found, row)
 		}
 	}

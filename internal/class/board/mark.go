@@ -81,6 +81,11 @@ func (b *Board) markIn(a class.Assignment, s *student, lab, id string, r *result
 // doubtful reports whether the instructor still has to check a mark.
 func (m Mark) doubtful() bool { return m.Judged.Doubtful() && !m.Accepted }
 
+// WorkID identifies the work that a mark is for. It changes when the student submits other work.
+func (m Mark) WorkID() string {
+	return class.Digest(fmt.Appendf(nil, "%g %s %s %v", m.Points, m.Evidence, m.Judged, m.Later))[:16]
+}
+
 // ForStudent returns the mark as the student may see it: without the name of whoever submitted the same measurements.
 func (m Mark) ForStudent() Mark {
 	if m.Judged == class.Shared {

@@ -34,3 +34,30 @@ func TestStudentsAreSortedByFamilyNameIfTheRosterGivesIt(t *testing.T) {
 	}
 	require.Equal(t, []string{"Xóchitl Ángel", "Berg, Zoë van der", "Cher", "Lovelace, Ada", "Lovelace, Bea"}, got)
 }
+
+func TestTheSearchFindsNamesAsTheyArePrintedAndTyped(t *testing.T) {
+	for typed, name := range map[string]string{
+		"lukasz": "Łukasz Wójcik", "soren": "Søren Kierkegaard", "yildiz": "Aylin Yıldız",
+		"Weiss": "Charlotte Weiß", "Müller, Zoë": "Zoë Müller", "mueller": "Zoë Müller",
+		"oneill": "Quentin O’Neill", "O'Neill": "Quentin O’Neill",
+		"ipek": "İpek Kaya", "张伟": "Wei Zhang 张伟",
+	} {
+		require.True(t, Search(typed)(Row{Name: name}), typed)
+		require.False(t, Search(typed)(Row{Name: "Zoë Adams"}), typed)
+	}
+}
+
+func TestNamesakesGetAnIdentifierThatDiffers(t *testing.T) {
+	b := New(Course{})
+	b.Join(class.Student{ID: "1", Name: "Jan", Email: "family@example.org", Accounts: class.Accounts{CanvasID: "7"}})
+	b.Join(class.Student{ID: "2", Name: "jan", Email: "family@example.org"})
+	b.Join(class.Student{ID: "3", Name: "Zoë", Number: "0042"})
+
+	v := b.View()
+	for i, want := range []string{"Jan (7)", "jan (2)", "Zoë"} {
+		require.Equal(t, want, v.Students[i].Label())
+		named, err := v.Named(want)
+		require.NoError(t, err)
+		require.Equal(t, v.Students[i].ID, named.ID)
+	}
+}

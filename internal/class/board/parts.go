@@ -3,6 +3,8 @@ package board
 import (
 	"slices"
 	"time"
+
+	"github.com/ddsctl/ddsctl/internal/class"
 )
 
 // Part is the part of a lab that is not due yet for a student, or from which the student is excused.
@@ -20,11 +22,16 @@ type Part struct {
 func (b *Board) partsNotDue(s *student, marks []Mark, now time.Time) []Part {
 	var names []string
 	for _, a := range b.assigned {
-		if !now.IsZero() && a.DueFor(s.Student).After(now) && !a.Excuses(s.Student) {
+		if isOpen(a, s, now) {
 			names = append(names, a.Name)
 		}
 	}
 	return b.parts(s, names, marks)
+}
+
+// isOpen reports whether a student still has time for an assignment.
+func isOpen(a class.Assignment, s *student, now time.Time) bool {
+	return !now.IsZero() && a.DueFor(s.Student).After(now) && !a.Excuses(s.Student)
 }
 
 // parts returns the part of each lab that belongs to some assignments.

@@ -40,7 +40,9 @@ func (b *Board) Compare(history, questions []class.Regrade) class.Regraded {
 	}
 	before := b.Export(time.Time{}).Marks
 	b.Regrade(history)
+	tags := tagsOf(b.people())
 	for i, m := range b.Export(time.Time{}).Marks {
+		m.Name = Labelled(m.Name, tags[m.Student])
 		if !slices.Contains(out.Exercises, m.Lab+"/"+m.Exercise) {
 			continue
 		}

@@ -62,6 +62,15 @@ func (b *Board) SetIn(id, lab, exercise string) string {
 	return id
 }
 
+// SetMark returns the set mark that applies to a student in an exercise, or false.
+func (b *Board) SetMark(id, lab, exercise string) (class.SetMark, bool) {
+	s := b.person(id)
+	if s == nil {
+		return class.SetMark{}, false
+	}
+	return b.setMark(s, exerciseID{lab, exercise})
+}
+
 // SetAt returns the time of a record's own set mark in an exercise, or zero.
 func (b *Board) SetAt(record, lab, exercise string) time.Time {
 	if s := b.students[record]; s != nil {

@@ -11,6 +11,7 @@ import (
 type Stuck struct {
 	Student  string `json:"student"` // the ID
 	Name     string `json:"name"`
+	Tag      string `json:"tag,omitempty"` // as in Row
 	Lab      string `json:"lab"`
 	Exercise string `json:"exercise"`
 	// Tries is the number of failed tries. Since and Last are when the server learned of the first and the latest one.
@@ -19,21 +20,30 @@ type Stuck struct {
 	Last  time.Time `json:"last"`
 }
 
-// A student is stuck after this many failed tries. A task must also have failed for some time, because `exercise watch`
-// checks it every few seconds while the student works on it.
-const (
-	stuckTries = 3
-	stuckTask  = 5 * time.Minute
-)
+// Label is like that of a Row.
+func (s Stuck) Label() string { return Labelled(s.Name, s.Tag) }
 
-// stuck returns whether a student is stuck in an exercise.
+// stuckTries is the number of failed tries after which a student is stuck.
+const stuckTries = 3
+
+// stuck returns whether a student is stuck in an exercise. That ends when the student passes or reveals the answer, or
+// when the instructor sets the grade or excuses the student.
 func (b *Board) stuck(s *student, lab, id string, r *result) (Stuck, bool) {
-	x, known := b.course.exercise(lab, id)
-	if !known || r.finished.exists() || !r.revealed.IsZero() || r.failed.top() < stuckTries {
+	hasEnded := r.finished.exists() || !r.revealed.IsZero()
+	if hasEnded || r.failed.top() < stuckTries {
 		return Stuck{}, false
 	}
-	out := Stuck{Student: s.ID, Name: s.Name, Lab: lab, Exercise: id, Tries: int(r.failed.top()), Since: r.failed[0].at, Last: r.failed[len(r.failed)-1].at}
-	return out, x.Kind != Task || out.Last.Sub(out.Since) >= stuckTask
+
+	_, known := b.course.exercise(lab, id)
+	_, isSet := b.setMark(s, exerciseID{lab, id})
+	a, _ := b.assigned.find(lab, id)
+	if !known || isSet || a.Excuses(s.Student) {
+		return Stuck{}, false
+	}
+	return Stuck{
+		Student: s.ID, Name: s.Name, Lab: lab, Exercise: id,
+		Tries: int(r.failed.top()), Since: r.failed[0].at, Last: r.failed[len(r.failed)-1].at,
+	}, true
 }
 
 // byLastTry sorts the latest try first.

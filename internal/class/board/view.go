@@ -8,8 +8,10 @@ import (
 
 // Row is one student in the roster. `class roster -o json` prints it, so its JSON must stay compatible.
 type Row struct {
-	ID          string     `json:"id"`
-	Name        string     `json:"name"`
+	ID   string `json:"id"`
+	Name string `json:"name"`
+	// Tag tells the student from others with the same name. It is "" if there are none.
+	Tag         string     `json:"tag,omitempty"`
 	Family      string     `json:"family,omitempty"`
 	Number      string     `json:"number,omitempty"`
 	Email       string     `json:"email,omitempty"`
@@ -42,6 +44,8 @@ type Row struct {
 	Merged []Duplicate `json:"merged,omitempty"`
 	// Excused lists the assignments that do not count for this student.
 	Excused []string `json:"excused,omitempty"`
+	// Extended lists the assignments that are due later for this student.
+	Extended []string `json:"extended,omitempty"`
 }
 
 // Duplicate is a record that was merged into a student.
@@ -68,6 +72,8 @@ type View struct {
 	Labs        []string `json:"labs"`
 	Hardest     []Hard   `json:"hardest"`
 	Submissions int      `json:"submissions"`
+	// Tallies has the progress of the class in each of Labs.
+	Tallies []Tally `json:"tallies"`
 	// Stuck lists the students who are stuck, those with the latest try first.
 	Stuck []Stuck `json:"stuck"`
 	// Assignments lists what counts, the earliest due time first. If there are none, all labs count that any student
@@ -84,8 +90,17 @@ func (b *Board) View() View {
 		Assignments: append([]class.Assignment{}, b.assigned...)}
 	b.shared.update(b.course.Judged)
 	total := b.total(v.Labs)
-	for _, s := range b.people() {
-		if row := b.row(s, v.Labs, total); s.Dropped {
+	people := b.people()
+	tags := tagsOf(people)
+	v.Tallies = b.tallies(v.Labs, people)
+	for _, s := range people {
+		row := b.row(s, v.Labs, total)
+		row.Tag = tags[s.ID]
+		for i := range row.Stuck {
+			row.Stuck[i].Tag = row.Tag
+		}
+
+		if s.Dropped {
 			v.Dropped = append(v.Dropped, row)
 		} else {
 			v.Students, v.Stuck = append(v.Students, row), append(v.Stuck, row.Stuck...)
@@ -152,7 +167,7 @@ func (b *Board) row(s *student, labs []string, total int) Row {
 			p.Worth = b.worthOf(l) - excused[slug]
 		}
 		for _, e := range l.Exercises {
-			if results[slug][e.ID] == nil && !e.Optional && b.isInProgress(slug, e.ID) {
+			if results[slug][e.ID] == nil && b.isInProgress(slug, e.ID) {
 				p.Of++
 			}
 		}
@@ -160,12 +175,12 @@ func (b *Board) row(s *student, labs []string, total int) Row {
 		p.ExtraPoints = cents(p.ExtraPoints)
 		row.Labs = append(row.Labs, *p)
 	}
-	row.Points, row.DoubtfulPoints, row.ExtraPoints = cents(row.Points), cents(row.DoubtfulPoints), cents(row.ExtraPoints)
 	byLastTry(row.Stuck)
 	return row
 }
 
-// addDecisions adds a student's merged records, uploads and excuses to a row, and returns the excused points by lab.
+// addDecisions adds a student's merged records, uploads, excuses and extensions to a row, and returns the excused
+// points by lab.
 func (b *Board) addDecisions(row *Row, s *student) map[string]int {
 	row.UnusableUpload = len(b.unusableUploads(s)) > 0
 	for _, id := range s.Records()[1:] {
@@ -175,6 +190,8 @@ func (b *Board) addDecisions(row *Row, s *student) map[string]int {
 	for _, a := range b.assigned {
 		if a.Excuses(s.Student) {
 			row.Excused = append(row.Excused, a.Name)
+		} else if a.DueFor(s.Student).After(a.Due) {
+			row.Extended = append(row.Extended, a.Name)
 		}
 	}
 	excused := map[string]int{}
@@ -198,20 +215,12 @@ func (row *Row) add(m Mark) {
 	}
 	switch {
 	case m.Counts:
-		row.Points += m.Points
+		row.Points = cents(row.Points + m.Points)
 	case m.doubtful():
-		row.DoubtfulPoints += m.Points
+		row.DoubtfulPoints = cents(row.DoubtfulPoints + m.Points)
 	default:
-		row.ExtraPoints += m.Points
+		row.ExtraPoints = cents(row.ExtraPoints + m.Points)
 	}
-}
-
-// isInProgress reports whether an exercise is among those that the progress in its lab counts. If only a part of a lab
-// is assigned, a student who has passed that part has finished.
-func (b *Board) isInProgress(lab, id string) bool {
-	_, isAssigned := b.assigned.find(lab, id)
-	l, _ := b.course.lab(lab)
-	return isAssigned || len(b.assigned) == 0 || b.worthOf(l) == 0
 }
 
 // add adds a mark to the progress in its lab.

@@ -17,28 +17,23 @@ type Entry struct {
 
 // column identifies a grade in the file of one program. Another maximum makes it another column.
 type column struct {
-	format, lab string // lab is "" for the total
-	possible    int
+	format, name string // name is "" for the total
+	possible     int
 }
 
 // Entries returns the entries of all students, by ID.
 func Entries(marks board.Export) map[string]Entry {
-	columns, book := labs(marks), gradesOf(marks)
-	entries := map[string]Entry{}
+	book, entries := gradesOf(marks), map[string]Entry{}
 	for _, row := range marks.Students {
-		total := book.total(row, columns)
+		total := book.total(row)
 		e := Entry{Points: total.points, Worth: total.worth, cells: map[column]any{}}
 		e.set(column{format: "moodle"}, percent(total))
-		entries[row.ID] = e
-	}
-
-	for _, l := range columns {
-		possible := book.possible(marks.Students, l)
-		for _, row := range marks.Students {
-			g := book.in(row, l)
-			entries[row.ID].set(column{"moodle", l.name, possible}, g.cell())
-			entries[row.ID].set(column{"canvas", l.name, possible}, g.forCanvas(possible))
+		for _, c := range marks.Columns {
+			g := book.in(row, c)
+			e.set(column{"moodle", c.Name, c.Worth}, g.cell())
+			e.set(column{"canvas", c.Name, c.Worth}, g.forCanvas())
 		}
+		entries[row.ID] = e
 	}
 	return entries
 }

@@ -1,6 +1,6 @@
 // Package gradebook writes the marks of a class for the programs in which lecturers keep them: spreadsheets, Moodle and
-// Canvas. Each file has one row per student, also for students who have not submitted anything. Work that is not
-// due yet, or from which a student is excused, has no points and is in no total.
+// Canvas. Each file has a column per assignment and a row per student, even one who has submitted nothing. Work that
+// is not due yet, or from which a student is excused, has no points and is in no total.
 package gradebook
 
 import (
@@ -63,35 +63,20 @@ var ErrNobody = errors.New("Moodle identifies students by username, e-mail addre
 var errPending = errors.New("no gradebook was written, because the server is still grading evidence: " +
 	"try again in a minute")
 
-// lab is a column with the points of a lab.
-type lab struct {
-	name  string
-	worth int
-}
-
-// labs returns the labs that make up the totals, in display order.
-func labs(marks board.Export) []lab {
-	var list []lab
-	for _, name := range marks.Labs {
-		list = append(list, lab{name, marks.Worth[name]})
-	}
-	return list
-}
-
 func spreadsheet(marks board.Export) (sheet.Table, []string, error) {
-	columns, book := labs(marks), gradesOf(marks)
+	columns, book := marks.Columns, gradesOf(marks)
 	t := sheet.Table{Name: "Gradebook", Header: []string{"name", "number", "email", "group", "points", "of"}}
-	for _, l := range columns {
-		t.Header = append(t.Header, l.name)
+	for _, c := range columns {
+		t.Header = append(t.Header, c.Name)
 	}
 	t.Header = append(t.Header, "doubtful points", "extra points", "late", "last submission", "student", "login", "canvas id")
 	t.Header = append(t.Header, "points not due")
 	for _, row := range marks.Students {
-		total := book.total(row, columns)
+		total := book.total(row)
 		cells := []any{row.Name, row.Number, row.Email, row.Group, total.cell(), total.worth}
-		for _, l := range columns {
-			switch g := book.in(row, l); {
-			case g.isLeftOut() && !g.open:
+		for _, c := range columns {
+			switch g := book.in(row, c); {
+			case g.excused:
 				cells = append(cells, "excused")
 			case g.started:
 				cells = append(cells, g.cell())
@@ -125,7 +110,7 @@ func (id identifier) identified(students []board.Row) (found []board.Row, missin
 		if value := id.of(row); strings.TrimSpace(value) != "" && uses[class.Fold(value)] == 1 {
 			found = append(found, row)
 		} else {
-			missing = append(missing, row.Name)
+			missing = append(missing, row.Label())
 		}
 	}
 	return found, missing
@@ -170,18 +155,18 @@ func moodle(marks board.Export) (sheet.Table, []string, error) {
 		_, without := id.identified(students)
 		return id.heading == best.heading || len(without) > 0
 	})
-	columns, book := labs(marks), gradesOf(marks)
-	t := sheet.Table{Header: []string{best.heading, "Name", "Total (%)"}}
-	for _, l := range columns {
-		t.Header = append(t.Header, fmt.Sprintf("%s (of %d)", l.name, book.possible(marks.Students, l)))
+	columns, book := marks.Columns, gradesOf(marks)
+	t := sheet.Table{Header: []string{best.heading, "Name", cmp.Or(marks.Assignment, "Total") + " (%)"}}
+	for _, c := range columns {
+		t.Header = append(t.Header, fmt.Sprintf("%s (of %d)", c.Name, c.Worth))
 	}
 	for _, id := range further {
 		t.Header = append(t.Header, id.heading)
 	}
 	for _, row := range students {
-		cells := []any{best.of(row), row.Name, percent(book.total(row, columns))}
-		for _, l := range columns {
-			cells = append(cells, book.in(row, l).cell())
+		cells := []any{best.of(row), row.Name, percent(book.total(row))}
+		for _, c := range columns {
+			cells = append(cells, book.in(row, c).cell())
 		}
 		for _, id := range further {
 			cells = append(cells, id.of(row))
@@ -202,27 +187,25 @@ func percent(g grade) any {
 // row. It looks for a student by ID, SIS ID and login, and last takes the first one with the name, so a student who has
 // nothing but the name of another one is left out. The e-mail address stands in for an unknown login: it often is one.
 func canvas(marks board.Export) (sheet.Table, []string, error) {
-	columns, book := labs(marks), gradesOf(marks)
+	columns, book := marks.Columns, gradesOf(marks)
 	t := sheet.Table{Header: []string{"Student", "ID", "SIS User ID", "SIS Login ID", "Section"}}
 	possible := []any{"    Points Possible", nil, nil, nil, nil}
-	most := make([]int, len(columns))
-	for i, l := range columns {
-		most[i] = book.possible(marks.Students, l)
-		t.Header = append(t.Header, l.name)
-		possible = append(possible, most[i])
+	for _, c := range columns {
+		t.Header = append(t.Header, c.Name)
+		possible = append(possible, c.Worth)
 	}
 	t.Rows = append(t.Rows, possible)
 	_, shared := identifier{of: func(r board.Row) string { return r.Name }}.identified(marks.Students)
 	var missing []string
 	for _, row := range marks.Students {
 		login := cmp.Or(row.Login, row.Email)
-		if row.CanvasID+row.Number+login == "" && slices.Contains(shared, row.Name) {
-			missing = append(missing, row.Name)
+		if row.CanvasID+row.Number+login == "" && slices.Contains(shared, row.Label()) {
+			missing = append(missing, row.Label())
 			continue
 		}
 		cells := []any{row.Name, row.CanvasID, row.Number, login, row.Group}
-		for i, l := range columns {
-			cells = append(cells, book.in(row, l).forCanvas(most[i]))
+		for _, c := range columns {
+			cells = append(cells, book.in(row, c).forCanvas())
 		}
 		t.Rows = append(t.Rows, cells)
 	}

@@ -91,21 +91,25 @@ func TestCanvasGetsItsOwnColumnsAndThePointsPossible(t *testing.T) {
 	}, table(t, "canvas", class3()))
 }
 
-func TestAnAssignedLabThatNoStudentHasOpenedHasItsColumn(t *testing.T) {
+func TestAnAssignedLabThatNoStudentHasOpenedIsInItsColumn(t *testing.T) {
 	b := lecture(class.Student{ID: "2", Name: "Émile", Number: "7"})
 	b.Assign(class.Assignment{Name: "one", Exercises: []string{"cache", "lock"}})
 	e := b.Export(time.Time{})
 	lines := table(t, "gradebook", e)
-	require.Equal(t, [][]string{{"points", "of", "cache", "lock", "doubtful points"}, {"3", "15", "3", "", "0"}}, [][]string{lines[0][4:9], lines[1][4:9]})
-	require.Equal(t, [][]string{{"ID number", "Name", "Total (%)", "cache (of 5)", "lock (of 10)"}, {"7", "Émile", "20", "3", "0"}}, table(t, "moodle", e))
+	require.Equal(t, [][]string{{"points", "of", "one", "doubtful points"}, {"3", "15", "3", "0"}},
+		[][]string{lines[0][4:8], lines[1][4:8]})
+	require.Equal(t, [][]string{{"ID number", "Name", "Total (%)", "one (of 15)"}, {"7", "Émile", "20", "3"}},
+		table(t, "moodle", e))
 	lines = table(t, "canvas", e)
-	require.Equal(t, [][]string{{"cache", "lock"}, {"5", "10"}, {"3", "0"}}, [][]string{lines[0][5:], lines[1][5:], lines[2][5:]})
+	require.Equal(t, [][]string{{"one"}, {"15"}, {"3"}}, [][]string{lines[0][5:], lines[1][5:], lines[2][5:]})
 }
 
 func TestStudentsWhomAPlatformWouldConfuseAreLeftOutAndNamed(t *testing.T) {
 	e := marks(class.Student{ID: "1", Name: "Ada", Email: "family@example.org"}, class.Student{ID: "2", Name: "Alan", Email: "Family@example.org"},
 		class.Student{ID: "3", Name: "Zoë", Email: "zoe@example.org"}, class.Student{ID: "4", Name: "Zoë"}, class.Student{ID: "5", Name: "Grace"})
-	for format, want := range map[string][]string{"moodle": {"Ada", "Alan", "Grace", "Zoë"}, "canvas": {"Zoë"}} {
+	for format, want := range map[string][]string{
+		"moodle": {"Ada", "Alan", "Grace", "Zoë (4)"}, "canvas": {"Zoë (4)"},
+	} {
 		f, _ := Find(format)
 		var text bytes.Buffer
 		missing, err := f.Write(&text, e)
@@ -120,7 +124,7 @@ func TestTheColumnsHaveOnlyWhatIsAssigned(t *testing.T) {
 	b := lecture(class.Student{ID: "1", Name: "Ada", Number: "1"}, class.Student{ID: "2", Name: "Émile", Number: "2"})
 	b.Assign(class.Assignment{Name: "one", Exercises: []string{"cache/hit"}})
 	require.Equal(t, [][]string{
-		{"ID number", "Name", "Total (%)", "cache (of 2)"}, {"1", "Ada", "100", "2"}, {"2", "Émile", "0", "0"},
+		{"ID number", "Name", "Total (%)", "one (of 2)"}, {"1", "Ada", "100", "2"}, {"2", "Émile", "0", "0"},
 	}, table(t, "moodle", b.Export(time.Time{})))
 }
 
@@ -130,17 +134,19 @@ func TestCanvasNamesTheStudentsWhomItFindsOnlyByName(t *testing.T) {
 	require.Equal(t, []string{"Canvas can find these students only by name, so check them there: Grace"}, notes)
 }
 
-func TestALabInTwoAssignmentsIsGradedByThePartThatCounts(t *testing.T) {
+func TestALabInTwoAssignmentsHasAColumnForEach(t *testing.T) {
 	b := lecture(class.Student{ID: "1", Name: "Ada", Number: "1"}, class.Student{ID: "2", Name: "Émile", Number: "2"})
 	now := time.Unix(1_900_000_000, 0)
-	b.Assign(class.Assignment{Name: "one", Exercises: []string{"cache/hit"}})
+	b.Assign(class.Assignment{Name: "one", Exercises: []string{"cache/hit"}, Due: now.Add(-time.Hour)})
 	two := class.Assignment{Name: "two", Exercises: []string{"cache/miss"}, Due: now.Add(time.Hour)}
 	b.Assign(two)
 	require.Equal(t, [][]string{
-		{"ID number", "Name", "Total (%)", "cache (of 2)"}, {"1", "Ada", "100", "2"}, {"2", "Émile", "0", "0"},
+		{"ID number", "Name", "Total (%)", "one (of 2)", "two (of 3)"},
+		{"1", "Ada", "100", "2", ""}, {"2", "Émile", "0", "0", ""},
 	}, table(t, "moodle", b.Export(now)))
 	two.Excused = []class.Excuse{{Student: "1"}}
 	b.Assign(two)
 	lines := table(t, "canvas", b.Export(two.Due.Add(time.Hour)))
-	require.Equal(t, []string{"5", "5", "3"}, []string{lines[1][5], lines[2][5], lines[3][5]})
+	require.Equal(t, [][]string{{"2", "3"}, {"2", "EX"}, {"0", "3"}},
+		[][]string{lines[1][5:], lines[2][5:], lines[3][5:]})
 }

@@ -2,17 +2,16 @@ package gradebook
 
 import (
 	"math"
-	"slices"
 
 	"github.com/ddsctl/ddsctl/internal/class/board"
 )
 
-// grade is what a student has in a lab, or in all labs, without the work that is excused or not due yet.
+// grade is what a student has in a column, or in all columns, without the work that is excused or not due yet.
 type grade struct {
 	points  float64
 	worth   int
 	started bool
-	// open is set if a part is not due yet, and early are the points in it. excused is set if a part is excused.
+	// open is set if work is not due yet, and early are the points in it. excused is set if work is excused.
 	open, excused bool
 	early         float64
 }
@@ -28,65 +27,71 @@ func (g grade) cell() any {
 	return g.points
 }
 
-// grades has the work that is left out of a class's grades.
-type grades struct{ notDue, excused map[[2]string]board.Part }
+// forCanvas is like cell. Canvas writes EX for an excused student.
+func (g grade) forCanvas() any {
+	if g.excused {
+		return "EX"
+	}
+	return g.cell()
+}
+
+// cell is a student's ID with the name of a column.
+type cell struct{ student, column string }
+
+// grades adds up the marks of a class.
+type grades struct {
+	columns []board.Column
+	// points has an entry for each cell whose work the student has started.
+	points          map[cell]float64
+	notDue, excused map[cell]bool
+}
 
 func gradesOf(marks board.Export) grades {
-	index := func(parts []board.Part) map[[2]string]board.Part {
-		found := map[[2]string]board.Part{}
-		for _, p := range parts {
-			found[[2]string{p.Student, p.Lab}] = p
+	all := grades{marks.Columns, map[cell]float64{}, map[cell]bool{}, map[cell]bool{}}
+	for _, c := range marks.Columns {
+		for _, id := range c.NotDue {
+			all.notDue[cell{id, c.Name}] = true
 		}
-		return found
+		for _, id := range c.Excused {
+			all.excused[cell{id, c.Name}] = true
+		}
 	}
-	return grades{index(marks.NotDue), index(marks.Excused)}
+
+	for _, m := range marks.Marks {
+		at := cell{m.Student, marks.ColumnOf(m)}
+		sum := all.points[at]
+		if m.Counts {
+			sum = cents(sum + m.Points)
+		}
+		all.points[at] = sum
+	}
+	return all
 }
 
-// in returns a student's grade in a lab.
-func (all grades) in(row board.Row, l lab) grade {
-	notDue, open := all.notDue[[2]string{row.ID, l.name}]
-	excused, isExcused := all.excused[[2]string{row.ID, l.name}]
-	g := grade{worth: l.worth - notDue.Worth - excused.Worth, open: open, excused: isExcused, early: notDue.Points}
-	if i := slices.IndexFunc(row.Labs, func(p board.Progress) bool { return p.Lab == l.name }); i >= 0 {
-		g.points, g.started = cents(row.Labs[i].Points-g.early), true
+// in returns a student's grade in a column.
+func (all grades) in(row board.Row, c board.Column) grade {
+	at := cell{row.ID, c.Name}
+	points, started := all.points[at]
+	switch {
+	case all.excused[at]:
+		return grade{excused: true}
+	case all.notDue[at]:
+		return grade{open: true, early: points}
 	}
-	return g
+	return grade{points: points, worth: c.Worth, started: started}
 }
 
-// total returns a student's grade in all labs.
-func (all grades) total(row board.Row, columns []lab) grade {
-	sum := grade{worth: row.Worth} // which has no excused work
-	for _, l := range columns {
-		g := all.in(row, l)
-		sum.worth -= all.notDue[[2]string{row.ID, l.name}].Worth
+// total returns a student's grade in all columns.
+func (all grades) total(row board.Row) (sum grade) {
+	for _, c := range all.columns {
+		g := all.in(row, c)
+		sum.points = cents(sum.points + g.points)
+		sum.worth += g.worth
 		sum.early = cents(sum.early + g.early)
 		sum.open = sum.open || g.open
 		sum.excused = sum.excused || g.excused
 	}
-	sum.points = cents(row.Points - sum.early)
 	return sum
-}
-
-// possible returns the points that a column is out of: the most that are due for any student, or else all.
-func (all grades) possible(students []board.Row, l lab) (most int) {
-	for _, row := range students {
-		most = max(most, all.in(row, l).worth)
-	}
-	if most == 0 {
-		return l.worth
-	}
-	return most
-}
-
-// forCanvas returns a grade for Canvas, which has one maximum for all students and writes EX for an excused one.
-func (g grade) forCanvas(possible int) any {
-	switch {
-	case g.isLeftOut() && !g.open:
-		return "EX"
-	case g.isLeftOut() || g.worth == possible:
-		return g.cell()
-	}
-	return cents(g.points * float64(possible) / float64(g.worth))
 }
 
 func cents(points float64) float64 { return math.Round(points*100) / 100 }

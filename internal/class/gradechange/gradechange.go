@@ -13,8 +13,8 @@ import (
 
 // Change is what a command does to a student's total.
 type Change struct {
-	// Name is the student's, and Text describes the change.
-	Name, Text string
+	// Name is the student's, Tag is as in board.Row, and Text describes the change.
+	Name, Tag, Text string
 	// IsRemarkable is set if an exercise has lost points, or is no longer late.
 	IsRemarkable bool
 }
@@ -34,16 +34,17 @@ func Between(before, after board.Export) (list []Change) {
 		hasOtherCells := !oldBook[now.ID].HasSameCells(newBook[now.ID])
 		switch {
 		case !wasThere && (now.Submissions > 0 || hasOtherCells):
-			list = append(list, Change{Name: now.Name, Text: "in the exports, with " + total(now)})
+			list = append(list, Change{Name: now.Name, Tag: now.Tag, Text: "in the exports, with " + total(now)})
 		case wasThere && len(marks[now.ID]) > 0:
 			list = append(list, changeOf(then, now, marks[now.ID]))
 		case hasOtherCells:
-			list = append(list, Change{Name: now.Name, Text: entryChange(oldBook[now.ID], newBook[now.ID])})
+			text := entryChange(oldBook[now.ID], newBook[now.ID])
+			list = append(list, Change{Name: now.Name, Tag: now.Tag, Text: text})
 		}
 	}
 	for _, then := range before.Students {
 		if _, hasLeft := old[then.ID]; hasLeft {
-			list = append(list, Change{Name: then.Name, Text: "out of the exports, with " + total(then)})
+			list = append(list, Change{Name: then.Name, Tag: then.Tag, Text: "out of the exports, with " + total(then)})
 		}
 	}
 	return list
@@ -62,11 +63,11 @@ func entryChange(then, now gradebook.Entry) string {
 	case then.Worth != now.Worth: // without the points, it is the same for many students
 		return fmt.Sprintf("the same points, but of %d instead of %d", now.Worth, then.Worth)
 	}
-	return "the same total, but a lab's column in the gradebook changes"
+	return "the same total, but a column in the gradebook changes"
 }
 
 func changeOf(then, now board.Row, marks []markChange) Change {
-	c := Change{Name: now.Name, Text: "from " + console.Points(then.Points) + " to " + total(now)}
+	c := Change{Name: now.Name, Tag: now.Tag, Text: "from " + console.Points(then.Points) + " to " + total(now)}
 	if then.Worth != now.Worth {
 		c.Text = fmt.Sprintf("from %s of %d to %s", console.Points(then.Points), then.Worth, total(now))
 	}

@@ -25,8 +25,18 @@ type Links struct {
 	Short string `json:"short,omitempty"`
 	// Server is the link without a token.
 	Server string `json:"server"`
+	// Closed means that only personal links work. Join and Short are then "".
+	Closed bool `json:"closed,omitempty"`
 	// New is set if the tokens were just created.
 	New bool `json:"-"`
+}
+
+// Offered returns the links that work in a class whose common link may be closed.
+func (l Links) Offered(isClosed bool) Links {
+	if l.Closed = isClosed; isClosed {
+		l.Join, l.Short = "", ""
+	}
+	return l
 }
 
 // LinksFile returns the path of the links file in a data folder.
@@ -78,7 +88,7 @@ func (c Config) links(ctx context.Context, kept *store.Store, options *server.Op
 	if err := errors.Join(encoder.Encode(out), client.WritePrivate(LinksFile(c.Data), text.Bytes())); err != nil {
 		return Links{}, fmt.Errorf("save the class's links: %w", err)
 	}
-	return out, nil
+	return out.Offered(made.Closed), nil
 }
 
 // known returns the tokens from the data folder if they are still valid for the class.

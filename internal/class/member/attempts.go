@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/client"
@@ -49,10 +50,38 @@ func KeepAttempt(evidence []byte, worth int) error {
 	if found && slices.Equal(unpacked(last.Attempts[e.Exercise]).Source, e.Source) {
 		return nil
 	}
+	return saveAttempt(m, e.Exercise, s)
+}
 
+// NoteFailure adds the checks that have failed to the last attempt at a task, if one waits for the learner's class.
+func NoteFailure(lab, id string, failed []string) error {
+	m, err := client.LoadMember(File())
+	if err != nil {
+		return nil //nolint:nilerr // submitting reports a membership that cannot be read
+	}
+	s, found := lastAttempt(m, lab, id)
+	e := unpacked(s.Attempts[id])
+	if !found || slices.Equal(e.Failed, failed) {
+		return nil
+	}
+
+	e.Failed = failed
+	text, err := json.Marshal(e)
+	if err != nil {
+		return fmt.Errorf("save the attempt: %w", err)
+	}
+	if s.Attempts[id], err = class.Pack(text); err != nil {
+		return nil //nolint:nilerr // the files fill the submission, and they matter more
+	}
+	s.Key = secret.Key()
+	s.Time = s.Time.Add(time.Millisecond) // a class keeps the newer one, and may have the attempt already
+	return saveAttempt(m, id, s)
+}
+
+func saveAttempt(m client.Member, id string, s class.Submission) error {
 	text, err := json.Marshal(s)
 	if err == nil {
-		err = client.WritePrivate(attemptFile(m, e.Lab, e.Exercise), text)
+		err = client.WritePrivate(attemptFile(m, s.Lab, id), text)
 	}
 	if err != nil {
 		return fmt.Errorf("save the attempt: %w", err)

@@ -52,8 +52,8 @@ func KeepSeeds(m client.Member, assignments []board.Due) error {
 	return nil
 }
 
-// FetchSeeds asks the class for the student's seeds, unless automatic messages are off. It is no error if the learner
-// has no class, or if the server does not respond.
+// FetchSeeds asks the class for the student's seeds and standing, unless automatic messages are off. It is no error if
+// the learner has no class, or if the server does not respond.
 func FetchSeeds(ctx context.Context) error {
 	m, err := client.LoadMember(File())
 	if err != nil || m.ByHand || m.ByFile() {
@@ -66,9 +66,9 @@ func FetchSeeds(ctx context.Context) error {
 		return nil // students also work without the server
 	}
 	defer c.Close()
-	assignments, err := c.Due(ctx, m.ID)
+	standing, err := FetchStanding(ctx, m, c)
 	if err != nil {
 		return nil // the next submission fetches them
 	}
-	return KeepSeeds(m, assignments)
+	return KeepSeeds(m, standing.Assignments)
 }

@@ -75,7 +75,7 @@ func (h Hashed) Is(token string) bool {
 
 // Sign returns a ticket that is valid until the given time. Browsers send it instead of the token.
 func Sign(key []byte, until time.Time) string {
-	body := strconv.FormatInt(until.Unix(), 10)
+	body := strconv.FormatInt(until.Unix(), 10) + "-" + ID()
 	return body + "." + base64.RawURLEncoding.EncodeToString(mac(key, body))
 }
 
@@ -86,8 +86,15 @@ func Signed(key []byte, ticket string, now time.Time) bool {
 	if !found || err != nil || len(key) == 0 || !hmac.Equal(got, mac(key, body)) {
 		return false
 	}
-	until, err := strconv.ParseInt(body, 10, 64)
+	seconds, _, _ := strings.Cut(body, "-")
+	until, err := strconv.ParseInt(seconds, 10, 64)
 	return err == nil && now.Unix() < until
+}
+
+// TicketID returns the part of a ticket that tells it from all others. It is no secret.
+func TicketID(ticket string) string {
+	body, _, _ := strings.Cut(ticket, ".")
+	return body
 }
 
 func mac(key []byte, body string) []byte {

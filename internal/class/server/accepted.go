@@ -10,7 +10,8 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class/store"
 )
 
-// accept makes a doubtful mark count (PUT), or no longer (DELETE).
+// accept makes a doubtful mark count (PUT), or no longer (DELETE). The parameter work may have the WorkID of the mark
+// that the instructor has seen, so that the request does not cover what the student has submitted since.
 func (s *Server) accept(w http.ResponseWriter, r *http.Request) {
 	a := class.Acceptance{Student: r.PathValue("student"), Lab: r.PathValue("lab"), Exercise: r.PathValue("exercise")}
 	e := Entry{Action: "accept", Actor: instructor, About: about(r), Address: address(r), Outcome: done, Detail: a.Lab + "/" + a.Exercise}
@@ -18,6 +19,11 @@ func (s *Server) accept(w http.ResponseWriter, r *http.Request) {
 		s.fail(w, http.StatusUnprocessableEntity, "the server's catalogue has no "+a.Lab+"/"+a.Exercise+", so its points cannot count")
 		return
 	}
+	if seen := r.URL.Query().Get("work"); seen != "" && s.markOf(a.Student, a.Lab, a.Exercise).WorkID() != seen {
+		s.notCorrected(w, r, e, errOutdated)
+		return
+	}
+
 	var err error
 	if r.Method == http.MethodDelete {
 		e.Action = "reject"

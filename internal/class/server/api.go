@@ -13,7 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/board"
-	"github.com/ddsctl/ddsctl/internal/class/secret"
+	"github.com/ddsctl/ddsctl/internal/class/gradebook"
 	"github.com/ddsctl/ddsctl/internal/class/store"
 )
 
@@ -28,6 +28,8 @@ func (s *Server) routes() *http.ServeMux {
 	mux.HandleFunc("GET /live", s.onlyInstructor("watch", s.watch(s.instructor)))
 	mux.HandleFunc("GET /student/{student}", s.studentView)
 	mux.HandleFunc("GET /student/{student}/source/{lab}/{exercise}", s.sourceView)
+	mux.HandleFunc("GET /grades", s.gradesView)
+	mux.HandleFunc("GET /grades/file", s.gradesFile)
 	mux.HandleFunc("GET /projector", s.projector)
 	mux.HandleFunc("POST /projector", s.enterProjector)
 	mux.HandleFunc("GET /projector/live", s.watch(s.audience))
@@ -167,8 +169,7 @@ func (s *Server) instructor(r *http.Request) bool {
 	if token, ok := bearer(r); ok {
 		return kept.Instructor.Is(token)
 	}
-	ticket, err := r.Cookie(s.cookie())
-	return err == nil && secret.Signed(kept.Tickets, ticket.Value, s.options.Now())
+	return s.ticket(r, kept) != ""
 }
 
 func (s *Server) onlyInstructor(action string, next http.HandlerFunc) http.HandlerFunc {
@@ -383,16 +384,21 @@ func (s *Server) export(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	s.audit.add(e)
-	switch r.FormValue("format") {
-	case "", "json":
+
+	q := requestOf(r.URL.Query(), "json")
+	if q == (gradebook.Request{Format: "json"}) { // without indentation, because a large class has many marks
 		w.Header().Set("Content-Disposition", `attachment; filename="class.json"`)
 		s.answer(w, marks)
-	case "csv":
-		w.Header().Set("Content-Type", "text/csv; charset=utf-8")
-		w.Header().Set("Content-Disposition", `attachment; filename="class.csv"`)
-		_ = marks.CSV(w) // the client may have disconnected
-	default:
-		s.download(w, r.FormValue("format"), marks)
+		return
+	}
+	if err := q.Check(); err != nil {
+		s.fail(w, http.StatusBadRequest, err.Error())
+		return
+	}
+	if _, file, err := s.fileOf(q, marks); err != nil {
+		s.fail(w, http.StatusConflict, err.Error())
+	} else {
+		sendFile(w, file)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/board"
+	"github.com/ddsctl/ddsctl/internal/class/standing"
 	"github.com/ddsctl/ddsctl/internal/class/store"
 )
 
@@ -22,11 +23,16 @@ type refusalError struct{ error }
 
 func refusef(format string, args ...any) error { return refusalError{fmt.Errorf(format, args...)} }
 
+// errOutdated means that a request names a grade that no longer applies.
+var errOutdated = errors.New("this grade has changed in the meantime, so nothing was done")
+
 // notCorrected responds to a correction that has failed.
 func (s *Server) notCorrected(w http.ResponseWriter, r *http.Request, e Entry, err error) {
 	switch {
 	case errors.As(err, new(refusalError)):
 		s.fail(w, http.StatusUnprocessableEntity, err.Error())
+	case errors.Is(err, errOutdated):
+		s.fail(w, http.StatusConflict, err.Error())
 	case errors.Is(err, store.ErrNoStudent):
 		s.fail(w, http.StatusNotFound, err.Error())
 	default:
@@ -159,13 +165,17 @@ func (s *Server) judgedBoard(ctx context.Context) (*board.Board, error) {
 	return whole, nil
 }
 
-// setMark sets a student's mark or comment (PUT), or takes the last mark back (DELETE).
+// setMark sets a student's mark or comment (PUT), or takes a mark back (DELETE): the one whose ID is in the parameter
+// set, or else the last one.
 func (s *Server) setMark(w http.ResponseWriter, r *http.Request) {
 	e := Entry{Action: "mark", Actor: instructor, About: about(r), Address: address(r), Outcome: done}
 	var m class.SetMark
 	change := s.addMark
 	if r.Method == http.MethodDelete {
-		e.Action, change = "undo-mark", s.undoMark
+		e.Action = "undo-mark"
+		change = func(ctx context.Context, id string, m class.SetMark) error {
+			return s.undoMark(ctx, id, m, r.URL.Query().Get("set"))
+		}
 	} else if err := read(w, r, maxCorrection, &m); err != nil {
 		s.malformed(w, r, e, err)
 		return
@@ -233,15 +243,51 @@ func (s *Server) completed(m class.SetMark) (class.SetMark, error) {
 	return m, nil
 }
 
+// addMark stores a mark or a comment, unless the same one applies already. Otherwise a repeated request would have to
+// be undone twice.
 func (s *Server) addMark(ctx context.Context, id string, m class.SetMark) error {
+	m, err := s.completed(m)
+	if err != nil {
+		return err
+	}
+	rules, err := s.store.Standing(ctx)
+	if err != nil {
+		return err
+	}
+
 	return s.store.ChangeMarks(ctx, id, func(history []class.SetMark) ([]class.SetMark, error) {
-		m, err := s.completed(m)
-		return append(history, m), err
+		i := lastLike(history, m)
+		if i < 0 || !saysTheSame(history[i], m) {
+			return append(history, m), nil
+		}
+		if m.Comment == nil && standing.Applying(rules.Marks, class.Student{ID: id}, history[i]) >= 0 {
+			return append(history, m), nil // a mark for all students has replaced it
+		}
+		return history, nil
 	})
 }
 
-// undoMark takes back the mark that applies to a student: their own, or the one for all students.
-func (s *Server) undoMark(ctx context.Context, id string, m class.SetMark) error {
+// lastLike returns the index of the last mark in the exercise of m, or of the last comment if m is one. It may be -1.
+func lastLike(history []class.SetMark, m class.SetMark) int {
+	for i, old := range slices.Backward(history) {
+		if old.Lab == m.Lab && old.Exercise == m.Exercise && (old.Comment == nil) == (m.Comment == nil) {
+			return i
+		}
+	}
+	return -1
+}
+
+func saysTheSame(a, b class.SetMark) bool {
+	if a.Comment != nil {
+		return *a.Comment == *b.Comment
+	}
+	a.Time = b.Time
+	return a == b
+}
+
+// undoMark takes back the mark that applies to a student: their own, or the one for all students. If named is not
+// "", it must be the ID of that mark.
+func (s *Server) undoMark(ctx context.Context, id string, m class.SetMark, named string) error {
 	one := board.New(s.options.Course)
 	if err := s.store.ReadStudent(ctx, id, fold(one)); err != nil {
 		return err
@@ -250,21 +296,19 @@ func (s *Server) undoMark(ctx context.Context, id string, m class.SetMark) error
 	record := one.SetIn(id, m.Lab, m.Exercise)
 	if who, known := one.Student(id); known {
 		m.Time = one.SetAt(record, m.Lab, m.Exercise)
-		if applied, err := s.except(ctx, who, m); applied || err != nil {
+		if applied, err := s.except(ctx, who, m, named); applied || err != nil {
 			return err
 		}
 	}
 
 	return s.store.ChangeMarks(ctx, record, func(history []class.SetMark) ([]class.SetMark, error) {
-		return withoutMark(history, m)
-	})
-}
-
-func withoutMark(history []class.SetMark, m class.SetMark) ([]class.SetMark, error) {
-	for i, old := range slices.Backward(history) {
-		if old.Lab == m.Lab && old.Exercise == m.Exercise && old.Comment == nil {
-			return slices.Delete(history, i, i+1), nil
+		i := lastLike(history, m)
+		switch {
+		case named != "" && (i < 0 || history[i].ID() != named):
+			return nil, errOutdated
+		case i < 0:
+			return nil, refusef("no grade was set for %.64s/%.64s, so there is nothing to undo", m.Lab, m.Exercise)
 		}
-	}
-	return nil, refusef("no grade was set for %.64s/%.64s, so there is nothing to undo", m.Lab, m.Exercise)
+		return slices.Delete(history, i, i+1), nil
+	})
 }

@@ -141,6 +141,9 @@ func (s *Server) links(w http.ResponseWriter, _ *http.Request) {
 	kept := s.live.kept()
 	view, _, _ := s.live.view()
 	out := class.Links{Join: s.options.JoinLink, Code: s.options.Code, Closed: kept.Closed, Students: []class.PersonalLink{}}
+	if kept.Closed {
+		out.Join, out.Code = "", ""
+	}
 	for _, row := range view.Students {
 		one := class.PersonalLink{ID: row.ID, Name: row.Name, Number: row.Number, Email: row.Email, Group: row.Group, Accounts: row.Accounts, Joined: !row.Joined.IsZero()}
 		if len(s.options.URLs) > 0 {

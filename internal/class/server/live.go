@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
@@ -28,11 +29,12 @@ type live struct {
 	// note receives each change that the watch reports, while nobody reads the board.
 	note func(store.Change)
 
-	mu      sync.RWMutex
-	board   *board.Board
-	next    *board.Board // being read again; until then, the old board is shown
-	class   store.Class
-	stale   bool
+	mu    sync.RWMutex
+	board *board.Board
+	next  *board.Board // being read again; until then, the old board is shown
+	class store.Class
+	stale bool
+	// version starts at random, so that a page cannot mistake that of another start or server for its own.
 	version uint64
 	changed chan struct{} // closed at the next change
 	// revision is that of the store, up to which all changes are applied.
@@ -46,16 +48,15 @@ type live struct {
 
 // summary is the class at one version, for the pages.
 type summary struct {
-	version   uint64
-	stale     bool
-	view      board.View
-	marks     []board.Mark
-	attention []class.Attention
+	version uint64
+	stale   bool
+	view    board.View
+	export  board.Export
 }
 
 func newLive(course board.Course, now func() time.Time) *live {
 	return &live{
-		course: course, now: now, board: board.New(course), note: func(store.Change) {},
+		course: course, now: now, board: board.New(course), note: func(store.Change) {}, version: rand.Uint64(),
 		ready: make(chan struct{}), ended: make(chan struct{}), changed: make(chan struct{}),
 	}
 }
@@ -214,11 +215,8 @@ func (l *live) summary() summary {
 	defer l.summaries.Unlock()
 	l.mu.RLock()
 	defer l.mu.RUnlock()
-	if l.last.version != l.version || l.version == 0 {
-		all := l.board.Export(l.now())
-		l.last = summary{
-			version: l.version, stale: l.stale, view: l.board.View(), marks: all.Marks, attention: all.ByReason,
-		}
+	if l.last.version != l.version {
+		l.last = summary{version: l.version, stale: l.stale, view: l.board.View(), export: l.board.Export(l.now())}
 	}
 	return l.last
 }
@@ -233,12 +231,6 @@ func (l *live) marks(id string) []board.Mark {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	return l.board.Marks(id)
-}
-
-func (l *live) wrongChoices(m board.Mark) []string {
-	l.mu.RLock()
-	defer l.mu.RUnlock()
-	return l.board.WrongChoices(m.Student, m.Lab, m.Exercise)
 }
 
 func (l *live) size(id string) board.Size {

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/class"
@@ -101,7 +102,10 @@ func TestLook(t *testing.T) {
 	link := r.link
 	link.Token = r.tokens.Instructor
 	b.open(link.String("/"), `document.querySelector("#state")?.dataset.live`, "yes")
-	for name, path := range map[string]string{"desk": "/", "links": "/", "student": "/student/000000000000000c", "projector": "/projector"} {
+	for name, path := range map[string]string{
+		"desk": "/", "links": "/", "student": "/student/000000000000000c",
+		"projector": "/projector", "grades": "/grades",
+	} {
 		for _, size := range [][2]int{{390, 844}, {1366, 768}, {1920, 1080}} {
 			for _, scheme := range []string{"light", "dark"} {
 				b.screen(size[0], size[1], scheme)
@@ -109,12 +113,31 @@ func TestLook(t *testing.T) {
 				if name == "links" {
 					b.value(`document.querySelector("details.menu").open = true`)
 				}
-				var picture struct{ Data string }
-				b.call("Page.captureScreenshot", map[string]any{"format": "png"}, &picture)
-				data, err := base64.StdEncoding.DecodeString(picture.Data)
-				require.NoError(t, err)
-				require.NoError(t, os.WriteFile(filepath.Join(folder, fmt.Sprintf("%s-%d-%s.png", name, size[0], scheme)), data, 0o600))
+				b.draw(filepath.Join(folder, fmt.Sprintf("%s-%d-%s.png", name, size[0], scheme)))
 			}
 		}
+	}
+}
+
+func (b *browser) draw(file string) {
+	b.t.Helper()
+	var picture struct{ Data string }
+	b.call("Page.captureScreenshot", map[string]any{"format": "png", "captureBeyondViewport": true}, &picture)
+	data, err := base64.StdEncoding.DecodeString(picture.Data)
+	require.NoError(b.t, err)
+	require.NoError(b.t, os.WriteFile(file, data, 0o600))
+}
+
+// fits checks that the page needs no sideways scrolling on a phone and on a laptop. With DDSCTL_LOOK, it draws both.
+func (b *browser) fits(name string) {
+	b.t.Helper()
+	const isCut = `[document.documentElement, ...document.querySelectorAll(".results .wide")]` +
+		`.some((e) => e.scrollWidth > e.clientWidth) || innerWidth > `
+	for _, width := range []int{360, 1280} {
+		b.screen(width, 720, "light")
+		if folder := os.Getenv("DDSCTL_LOOK"); folder != "" {
+			b.draw(filepath.Join(folder, fmt.Sprintf("%s-%d.png", name, width)))
+		}
+		assert.Equal(b.t, "false", b.value(fmt.Sprint(isCut, width)), "%s at %d", name, width)
 	}
 }

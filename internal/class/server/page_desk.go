@@ -7,7 +7,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/board"
-	"github.com/ddsctl/ddsctl/internal/class/gradebook"
 )
 
 const (
@@ -18,7 +17,7 @@ const (
 // desk is the data of the instructor's page.
 type desk struct {
 	Class, JoinLink, Code, ProjectorLink string
-	Downloads                            []gradebook.Format
+	Closed                               bool // the JoinLink does not work
 	Board                                deskBoard
 }
 
@@ -28,11 +27,9 @@ type deskBoard struct {
 	Version   uint64
 	Stale     bool
 	Table     table
-	Columns   []tally
 	Attention []class.Attention
 	// MoreStuck and MoreAttention are the numbers of entries that are left out.
 	MoreStuck, MoreAttention int
-	Passed                   int
 	Active                   int     // students with at least one submission
 	Mean                     float64 // points per student
 }
@@ -47,19 +44,13 @@ type deskRow struct {
 	position   int    // by name
 }
 
-// tally is a lab or an exercise with the number of times that the class has passed it, out of those possible.
-type tally struct {
-	Name       string
-	Passed, Of int
-}
-
 func (s *Server) deskBoard(query url.Values) deskBoard {
 	now := s.live.summary()
-	out := deskBoard{View: now.view, Version: now.version, Stale: now.stale, Columns: make([]tally, len(now.view.Labs))}
-	out.Attention, out.MoreAttention = firstEntries(now.attention)
+	out := deskBoard{View: now.view, Version: now.version, Stale: now.stale}
+	out.Attention, out.MoreAttention = firstEntries(now.export.ByReason)
 	out.Stuck, out.MoreStuck = firstEntries(out.Stuck)
 	first := map[string]string{}
-	for _, m := range now.marks {
+	for _, m := range now.export.Marks {
 		if !m.Judged.Doubtful() || m.Accepted {
 			continue
 		}
@@ -67,18 +58,7 @@ func (s *Server) deskBoard(query url.Values) deskBoard {
 			first[m.Student] = m.Lab + "." + m.Exercise
 		}
 	}
-	for i, lab := range now.view.Labs {
-		out.Columns[i].Name = lab
-		exercises := 0
-		for _, row := range now.view.Students {
-			p, started := inLab(row, lab)
-			out.Columns[i].Passed += p.Passed
-			if started {
-				exercises = max(exercises, p.Of)
-			}
-		}
-		out.Columns[i].Of = exercises * len(now.view.Students)
-	}
+
 	sum := 0.0
 	var rows []deskRow
 	for _, row := range now.view.Students {
@@ -86,7 +66,6 @@ func (s *Server) deskBoard(query url.Values) deskBoard {
 		for i, lab := range now.view.Labs {
 			r.Cells[i], _ = inLab(row, lab)
 		}
-		out.Passed += row.Passed
 		sum += row.Points
 		if row.Last != nil {
 			out.Active++
@@ -116,17 +95,20 @@ func inLab(row board.Row, lab string) (board.Progress, bool) {
 
 // home shows the class to the instructor, and the login page to others.
 func (s *Server) home(w http.ResponseWriter, r *http.Request) {
-	kept := s.live.kept()
 	if !s.instructor(r) {
-		s.render(w, http.StatusOK, "login.html", entrance{Class: kept.Name})
+		s.render(w, http.StatusOK, "login.html", entrance{Class: s.live.kept().Name})
 		return
 	}
 	now := s.deskBoard(r.URL.Query())
 	if unchanged(w, r, now.Version) {
 		return
 	}
-	s.render(w, http.StatusOK, "desk.html", desk{Class: kept.Name, JoinLink: s.options.JoinLink, Code: s.options.Code, ProjectorLink: s.options.url() + "/projector#token=" + projectorToken(kept),
-		Downloads: gradebook.Formats, Board: now})
+
+	kept := s.live.kept() // after the version, so that it is not older
+	s.render(w, http.StatusOK, "desk.html", desk{
+		Class: kept.Name, JoinLink: s.options.JoinLink, Code: s.options.Code, Closed: kept.Closed,
+		ProjectorLink: s.options.url() + "/projector#token=" + projectorToken(kept), Board: now,
+	})
 }
 
 // boardPart is the part of the page that changes.

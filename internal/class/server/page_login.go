@@ -1,10 +1,15 @@
 package server
 
 import (
+	"context"
+	"maps"
 	"net/http"
+	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/class/secret"
+	"github.com/ddsctl/ddsctl/internal/class/store"
 )
 
 // ticketLife is how long a browser stays logged in.
@@ -45,8 +50,12 @@ func (s *Server) setCookie(w http.ResponseWriter, name, value string, life time.
 func (s *Server) login(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, 4<<10)
 	kept := s.live.kept()
-	if !kept.Instructor.Is(r.PostFormValue("token")) {
-		s.refuseLogin(w, r, "login.html", "That is not the instructor's token.")
+	token := strings.TrimSpace(r.PostFormValue("token"))
+	if link, err := client.ParseLink(token); err == nil && link.Token != "" {
+		token = link.Token
+	}
+	if !kept.Instructor.Is(token) {
+		s.refuseLogin(w, r, "login.html", "That is not the instructor's token or link.")
 		return
 	}
 	s.audit.add(Entry{Action: "login", Actor: instructor, Address: address(r), Outcome: done})
@@ -63,7 +72,47 @@ func (s *Server) refuseLogin(w http.ResponseWriter, r *http.Request, page, probl
 	s.render(w, http.StatusUnauthorized, page, entrance{Class: s.live.kept().Name, Problem: problem})
 }
 
+// ticket returns the ID of the ticket in a request, or "" if it has no valid one.
+func (s *Server) ticket(r *http.Request, kept store.Class) string {
+	cookie, err := r.Cookie(s.cookie())
+	if err != nil || !secret.Signed(kept.Tickets, cookie.Value, s.options.Now()) {
+		return ""
+	}
+
+	id := secret.TicketID(cookie.Value)
+	if _, isLoggedOut := kept.LoggedOut[id]; isLoggedOut {
+		return ""
+	}
+	return id
+}
+
+// logout ends a login on all servers of the class, so that a copy of its cookie opens nothing.
 func (s *Server) logout(w http.ResponseWriter, r *http.Request) {
 	s.setCookie(w, s.cookie(), "", -time.Second)
+	kept := s.live.kept()
+	if id := s.ticket(r, kept); id != "" {
+		if err := s.revoke(r.Context(), id); err != nil {
+			s.errors.Printf("log out: %v", err)
+			const problem = "This browser is logged out. The class's data is unavailable, so a copy of its cookie " +
+				"stays valid for up to 12 hours, unless you restart the server with --new-tokens."
+			s.render(w, http.StatusServiceUnavailable, "login.html", entrance{Class: kept.Name, Problem: problem})
+			return
+		}
+		s.audit.add(Entry{Action: "logout", Actor: instructor, Address: address(r), Outcome: done})
+	}
 	http.Redirect(w, r, "/", http.StatusSeeOther)
+}
+
+func (s *Server) revoke(ctx context.Context, ticket string) error {
+	now := s.options.Now().UTC()
+	err := s.store.ChangeClass(ctx, func(kept *store.Class) {
+		revoked := map[string]time.Time{ticket: now.Add(ticketLife)}
+		maps.Copy(revoked, kept.LoggedOut)
+		maps.DeleteFunc(revoked, func(_ string, until time.Time) bool { return until.Before(now) })
+		kept.LoggedOut = revoked
+	})
+	if err == nil {
+		s.catchUp(ctx) // otherwise it applies when the watch reports it
+	}
+	return err
 }

@@ -16,6 +16,7 @@ import (
 const (
 	maxProjectorLabs    = 12
 	maxProjectorHardest = 5
+	maxProjectorRows    = 14 // of labs and their exercises
 )
 
 // projectorPage is the data of the page for a lecture hall. It has no field for the name of a student, and shows only
@@ -26,14 +27,15 @@ type projectorPage struct {
 	Stale                   bool
 	Students, Passed, Stuck int
 	Labs                    []projectorLab
-	Hardest                 []board.Hard
-	Chart                   chart
+	// Named is set if there is room for a row with the name of each exercise.
+	Named   bool
+	Hardest []board.Hard
+	Chart   chart
 }
 
 type projectorLab struct {
-	tally
-	Exercises []tally
-	last      time.Time
+	board.Tally
+	last time.Time
 }
 
 // projectorToken returns the token of the projector view. It gives access to nothing else, and new tokens of the class
@@ -87,14 +89,13 @@ func (s *Server) projector(w http.ResponseWriter, r *http.Request) {
 // anonymous returns what the audience may see.
 func (s *Server) anonymous(now summary) projectorPage {
 	out := projectorPage{Version: now.version, Stale: now.stale, Students: len(now.view.Students)}
-	passed, last := map[[2]string]int{}, map[string]time.Time{}
+	out.Passed = now.view.Passed()
+	last := map[string]time.Time{}
 	var times []time.Time
-	for _, m := range now.marks {
+	for _, m := range now.export.Marks {
 		if m.Passed == nil || !s.inCourse(m.Lab, m.Exercise) {
 			continue
 		}
-		out.Passed++
-		passed[[2]string{m.Lab, m.Exercise}]++
 		at := *m.Passed
 		if m.Received != nil {
 			at = *m.Received // the student's clock may be wrong
@@ -109,18 +110,17 @@ func (s *Server) anonymous(now summary) projectorPage {
 		stuck[x.Student] = true
 	}
 	out.Stuck = len(stuck)
-	for _, name := range now.view.Labs {
-		lab := projectorLab{tally: tally{Name: name}, last: last[name]}
-		for _, x := range s.exercises(name) {
-			one := tally{Name: x.ID, Passed: passed[[2]string{name, x.ID}], Of: out.Students}
-			lab.Exercises = append(lab.Exercises, one)
-			lab.Passed, lab.Of = lab.Passed+one.Passed, lab.Of+one.Of
-		}
-		if lab.Of > 0 {
-			out.Labs = append(out.Labs, lab)
+
+	rows := 0
+	for _, t := range now.view.Tallies {
+		if t.Of > 0 {
+			out.Labs = append(out.Labs, projectorLab{t, last[t.Name]})
+			rows += 1 + len(t.Exercises)
 		}
 	}
+	out.Named = len(out.Labs) == 1 || rows <= maxProjectorRows
 	out.Labs = latest(out.Labs, maxProjectorLabs)
+
 	for _, h := range now.view.Hardest {
 		if h.Passed < h.Tried && len(out.Hardest) < maxProjectorHardest && s.inCourse(h.Lab, h.Exercise) {
 			out.Hardest = append(out.Hardest, h)

@@ -5,17 +5,21 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/attempts"
 	"github.com/ddsctl/ddsctl/internal/class/board"
+	"github.com/ddsctl/ddsctl/internal/class/source"
 	"github.com/ddsctl/ddsctl/internal/class/store"
+	"github.com/ddsctl/ddsctl/internal/class/taught"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
 // sourcePage is the data of the page with a student's files for a task or a stage.
 type sourcePage struct {
 	Class    string
+	Student  string // the name, with its tag
 	Mark     board.Mark
 	Versions []sourceVersion
 }
@@ -25,6 +29,53 @@ type sourceVersion struct {
 	attempts.Attempt
 	Files   []exercise.SourceFile
 	Problem string // why there are no files
+	// Failed are the checks that the attempt has failed.
+	Failed []string
+	// Changes are the differences to the files that students start with. IsOutdated is set if the lab has changed since
+	// the attempt.
+	Changes    []change
+	IsOutdated bool
+}
+
+// change is the diff of a file.
+type change struct {
+	Name  string
+	Lines []diffLine
+}
+
+// diffLine is a line of a diff. Kind is its class on the page.
+type diffLine struct{ Kind, Text string }
+
+var diffKinds = map[byte]string{'+': "added", '-': "removed", '@': "hunk"}
+
+func changesOf(lab taught.Lab, files []exercise.SourceFile) (list []change) {
+	const headingLines = 2 // with the two names of the file
+
+	for _, f := range source.ChangesTo(lab, files) {
+		if f.Omitted != "" || f.Text == "" {
+			continue
+		}
+		c := change{Name: f.Name}
+		for _, line := range slices.Collect(strings.Lines(f.Text))[headingLines:] {
+			c.Lines = append(c.Lines, diffLine{diffKinds[line[0]], line})
+		}
+		list = append(list, c)
+	}
+	return list
+}
+
+func (s *Server) taughtLabs() taught.Labs {
+	return taught.StoredLabs(s.options.Offers, s.store.Archive)
+}
+
+// markOf returns a student's mark, or the zero value.
+func (s *Server) markOf(student, lab, id string) board.Mark {
+	for _, m := range s.live.marks(student) {
+		if m.Lab == lab && m.Exercise == id {
+			return m
+		}
+	}
+	return board.Mark{}
 }
 
 // sourceView shows the source that has earned a student's mark, and that of a later attempt.
@@ -35,16 +86,15 @@ func (s *Server) sourceView(w http.ResponseWriter, r *http.Request) {
 	}
 
 	out := sourcePage{Class: s.live.kept().Name}
-	for _, m := range s.live.marks(r.PathValue("student")) {
-		if m.Lab == r.PathValue("lab") && m.Exercise == r.PathValue("exercise") {
-			out.Mark = m
-		}
+	out.Mark = s.markOf(r.PathValue("student"), r.PathValue("lab"), r.PathValue("exercise"))
+	if row, err := s.live.summary().view.Named(out.Mark.Student); err == nil {
+		out.Student = row.Label()
 	}
 
-	status := http.StatusNotFound
+	starts, status := s.taughtLabs(), http.StatusNotFound
 	e := Entry{Action: "source", Actor: instructor, About: about(r), Address: address(r)}
 	for _, a := range attempts.Of(out.Mark) {
-		version, err := s.sourceOf(r.Context(), out.Mark, a)
+		version, err := s.sourceOf(r.Context(), starts, out.Mark, a)
 		if err != nil {
 			s.broken(w, r, e, err)
 			return
@@ -63,7 +113,8 @@ func (s *Server) sourceView(w http.ResponseWriter, r *http.Request) {
 }
 
 // sourceOf returns the files of an attempt. It returns an error only if the store fails.
-func (s *Server) sourceOf(ctx context.Context, m board.Mark, a attempts.Attempt) (sourceVersion, error) {
+func (s *Server) sourceOf(ctx context.Context, starts taught.Labs, m board.Mark, a attempts.Attempt,
+) (sourceVersion, error) {
 	version := sourceVersion{Attempt: a}
 	compressed, err := s.store.Evidence(ctx, m.Student, m.Lab, m.Exercise, a.Evidence)
 	if err != nil && !errors.Is(err, store.ErrNoEvidence) {
@@ -79,7 +130,16 @@ func (s *Server) sourceOf(ctx context.Context, m board.Mark, a attempts.Attempt)
 	}
 	if err != nil {
 		version.Problem = err.Error()
+		return version, nil
 	}
+
+	lab, err := starts.Lab(ctx, m.Lab)
+	if err != nil {
+		return version, err
+	}
+	version.Changes = changesOf(lab, version.Files)
+	version.IsOutdated = exercise.LabVersionOf(text) != lab.Version
+	version.Failed = exercise.FailedIn(text)
 	return version, nil
 }
 

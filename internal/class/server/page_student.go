@@ -2,11 +2,13 @@ package server
 
 import (
 	"cmp"
+	"context"
 	"net/http"
 	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/attempts"
 	"github.com/ddsctl/ddsctl/internal/class/board"
 )
 
@@ -17,6 +19,7 @@ type studentPage struct {
 	Stale   bool
 	Found   bool
 	Row     board.Row
+	Due     []board.Due
 	Labs    []studentLab
 }
 
@@ -28,11 +31,14 @@ type studentLab struct {
 // studentMark is a student's result in an exercise, with its reason in words.
 type studentMark struct {
 	board.Mark
-	Tried          bool
-	Extra          bool // the exercise is not assigned, although others are
-	Decide         bool // the instructor can accept the mark, or has accepted it
-	HasSource      bool // the student has handed in files for it
-	WrongChoices   []string
+	Tried        bool
+	Extra        bool // the exercise is not assigned, although others are
+	Decide       bool // the instructor can accept the mark, or has accepted it
+	HasSource    bool // the student has handed in files for it
+	WrongChoices []string
+	SetID        string // of the grade that the instructor has set
+	// Failing is the last attempt at a task that is not passed yet, or nil.
+	Failing        *sourceVersion
 	Result, Reason string
 	Tone           string // class of the exercise in the table
 	When           *time.Time
@@ -93,16 +99,43 @@ func (s *Server) studentView(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	out.Found, out.Row = true, rows[i]
-	out.Labs = s.studentLabs(now, out.Row)
+	s.live.read(func(b *board.Board) {
+		out.Due = b.Due(id)
+		out.Labs = s.studentLabs(b, now, out.Row)
+	})
+	if err := s.addFailing(r.Context(), out.Labs); err != nil {
+		s.broken(w, r, Entry{Action: "source", Actor: instructor, About: about(r)}, err)
+		return
+	}
 	s.render(w, http.StatusOK, "student.html", out)
+}
+
+// addFailing adds the last attempt at each task that is not passed yet.
+func (s *Server) addFailing(ctx context.Context, labs []studentLab) error {
+	starts := s.taughtLabs()
+	for _, lab := range labs {
+		for i, m := range lab.Marks {
+			if !m.HasSource || m.Passed != nil {
+				continue
+			}
+
+			all := attempts.Of(m.Mark)
+			last, err := s.sourceOf(ctx, starts, m.Mark, all[len(all)-1])
+			if err != nil {
+				return err
+			}
+			lab.Marks[i].Failing = &last
+		}
+	}
+	return nil
 }
 
 // studentLabs returns the labs that the class has worked on, with the exercises that the student has not tried, and
 // then the labs that only the student has.
-func (s *Server) studentLabs(now summary, row board.Row) []studentLab {
+func (s *Server) studentLabs(b *board.Board, now summary, row board.Row) []studentLab {
 	marks := map[string][]board.Mark{}
 	names := slices.Clone(now.view.Labs)
-	for _, m := range s.live.marks(row.ID) {
+	for _, m := range b.Marks(row.ID) {
 		marks[m.Lab] = append(marks[m.Lab], m)
 		if !slices.Contains(names, m.Lab) {
 			names = append(names, m.Lab)
@@ -115,7 +148,10 @@ func (s *Server) studentLabs(now summary, row board.Row) []studentLab {
 			stuck := slices.ContainsFunc(row.Stuck, func(x board.Stuck) bool { return x.Lab == name && x.Exercise == m.Exercise })
 			mark := describe(m, stuck)
 			mark.Decide = m.Judged.Doubtful() && !m.Set && s.inCourse(name, m.Exercise)
-			mark.WrongChoices = s.live.wrongChoices(m)
+			mark.WrongChoices = b.WrongChoices(m.Student, m.Lab, m.Exercise)
+			if set, isSet := b.SetMark(m.Student, m.Lab, m.Exercise); isSet {
+				mark.SetID = set.ID()
+			}
 			mark.HasSource = s.hasSource(m)
 			one.Marks = append(one.Marks, mark)
 		}

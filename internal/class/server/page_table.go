@@ -2,7 +2,6 @@ package server
 
 import (
 	"cmp"
-	"fmt"
 	"html/template"
 	"net/url"
 	"slices"
@@ -11,9 +10,8 @@ import (
 	"time"
 	"unicode"
 
-	"golang.org/x/text/unicode/norm"
-
 	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
 
@@ -33,11 +31,8 @@ type table struct {
 // tableOf selects among rows, which are sorted by name. It changes them.
 func tableOf(rows []deskRow, query url.Values) table {
 	t := table{Find: query.Get("find"), sort: cmp.Or(query.Get("sort"), "name"), order: "ascending"}
-	for word := range strings.FieldsSeq(plain(t.Find)) {
-		rows = slices.DeleteFunc(rows, func(r deskRow) bool {
-			return !strings.Contains(plain(fmt.Sprintln(r.Name, r.Number, r.Login, r.Email, r.Group)), word)
-		})
-	}
+	matches := board.Search(t.Find)
+	rows = slices.DeleteFunc(rows, func(r deskRow) bool { return !matches(r.Row) })
 	sign := 1
 	if query.Get("order") == "descending" {
 		t.order, sign = "descending", -1
@@ -85,11 +80,6 @@ func (r deskRow) value(column string) float64 {
 		return float64(cmp.Or(r.Last, new(time.Time)).UnixMilli())
 	}
 	return float64(r.position)
-}
-
-// plain returns text without case and accents, so that emile finds Émile.
-func plain(text string) string {
-	return strings.ToLower(strings.Join(strings.FieldsFunc(norm.NFD.String(text), unicode.IsMark), ""))
 }
 
 // namesApart returns a text of an entry as HTML in which each name has a writing direction of its own. Otherwise, a

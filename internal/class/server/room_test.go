@@ -34,12 +34,14 @@ func (s *safe) String() string              { s.mu.Lock(); defer s.mu.Unlock(); 
 
 // room is a running class server for a test.
 type room struct {
-	t      testing.TB
-	store  *store.Store
-	tokens Tokens
-	link   client.Link
-	audit  safe
-	errors safe
+	t       testing.TB
+	store   *store.Store
+	tokens  Tokens
+	link    client.Link
+	audit   safe
+	errors  safe
+	options Options
+	stop    func() // ends the server, and leaves its store open
 }
 
 func serve(t testing.TB, change func(*Options)) *room {
@@ -69,15 +71,31 @@ func serveStore(t testing.TB, kept *store.Store, change func(*Options)) *room {
 		scheme, r.link.Pin = "http", ""
 	}
 	r.link.Server, r.link.Token = scheme+"://"+listener.Addr().String(), tokens.Join
-	ctx, cancel := context.WithCancel(context.WithoutCancel(t.Context()))
-	ended := make(chan error, 1)
-	go func() { ended <- New(kept, options).Run(ctx, listener) }()
+	r.options = options
+	r.run(listener)
 	t.Cleanup(func() {
-		cancel()
-		require.NoError(t, <-ended)
+		r.stop()
 		require.NoError(t, kept.Close())
 	})
 	return r
+}
+
+func (r *room) run(listener net.Listener) {
+	ctx, cancel := context.WithCancel(context.WithoutCancel(r.t.Context()))
+	ended := make(chan error, 1)
+	go func() { ended <- New(r.store, r.options).Run(ctx, listener) }()
+	r.stop = sync.OnceFunc(func() {
+		cancel()
+		require.NoError(r.t, <-ended)
+	})
+}
+
+// startAgain starts a stopped server at the same address.
+func (r *room) startAgain() {
+	_, address, _ := strings.Cut(r.link.Server, "://")
+	listener, err := net.Listen("tcp", address)
+	require.NoError(r.t, err)
+	r.run(listener)
 }
 
 func certify(t testing.TB, options *Options, link *client.Link) {

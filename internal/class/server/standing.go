@@ -122,11 +122,16 @@ func (s *Server) undoMarkAll(w http.ResponseWriter, r *http.Request) {
 }
 
 // except takes back the mark for all students for one of them, and reports whether such a mark applied. own is as for
-// standing.Applying.
-func (s *Server) except(ctx context.Context, who class.Student, own class.SetMark) (applied bool, err error) {
+// standing.Applying, and named as for undoMark.
+func (s *Server) except(ctx context.Context, who class.Student, own class.SetMark, named string,
+) (applied bool, err error) {
 	err = s.store.ChangeStandingMarks(ctx, func(history []standing.Mark) ([]standing.Mark, error) {
 		i := standing.Applying(history, who, own)
-		if applied = i >= 0; applied {
+		applied = i >= 0
+		if applied && named != "" && history[i].ID() != named {
+			return nil, errOutdated
+		}
+		if applied {
 			history[i].Except = append(history[i].Except, who.ID)
 		}
 		return history, nil

@@ -105,9 +105,10 @@ func (q Request) settles(line class.Attention) bool {
 
 func (q Request) notListed(row board.Row) error {
 	if q.WithoutUpload {
-		return fmt.Errorf("%s has no upload that could not be used", row.Name)
+		return fmt.Errorf("%s has no upload that could not be used", row.Label())
 	}
-	return fmt.Errorf("%s is not listed with late or missing work for %s", row.Name, strings.Join(q.Assignments, ", "))
+	return fmt.Errorf("%s is not listed with late or missing work for %s",
+		row.Label(), strings.Join(q.Assignments, ", "))
 }
 
 // noteUploads notes whether a student's unusable uploads are settled. It reports whether there are any.

@@ -1,13 +1,11 @@
 package source
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/lib/hint"
@@ -77,27 +75,4 @@ func withNearest(err error, name string, known []string, advice string) error {
 	return hint.Wrap(err, "%s", advice)
 }
 
-// tagsOf returns an identifier for each student whose name another one has too, by ID. Commands accept it as a name.
-func tagsOf(students []board.Row) map[string]string {
-	uses := map[string]int{}
-	for _, row := range students {
-		uses[class.Fold(row.Name)]++
-	}
-
-	tags := map[string]string{}
-	for _, row := range students {
-		if uses[class.Fold(row.Name)] > 1 {
-			tags[row.ID] = cmp.Or(row.Number, row.Login, row.Email, row.ID)
-		}
-	}
-	return tags
-}
-
-func tagged(name, tag string) string {
-	if tag == "" {
-		return name
-	}
-	return name + " (" + tag + ")"
-}
-
-func (s Solution) student() string { return tagged(s.Name, s.tag) }
+func (s Solution) student() string { return board.Labelled(s.Name, s.tag) }

@@ -16,9 +16,9 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
-// changesTo returns files whose texts are unified diffs against those that students start with. The text of an
+// ChangesTo returns files whose texts are unified diffs against those that students start with. The text of an
 // unchanged file is "".
-func changesTo(lab taught.Lab, files []exercise.SourceFile) []exercise.SourceFile {
+func ChangesTo(lab taught.Lab, files []exercise.SourceFile) []exercise.SourceFile {
 	files = slices.Clone(files)
 	for i, f := range files {
 		if f.Omitted != "" {

@@ -41,7 +41,10 @@ type Query struct {
 // Find returns the source that a query selects among some grades, and the names of the students who have none.
 func Find(ctx context.Context, con *console.Console, c *client.Client, grades board.Export, q Query,
 ) (found []Solution, without []string, err error) {
-	r := reader{con: con, client: c, labs: taught.NewLabs(ctx, c), diff: q.Diff, tags: tagsOf(grades.Students)}
+	r := reader{con: con, client: c, labs: taught.NewLabs(ctx, c), diff: q.Diff, tags: map[string]string{}}
+	for _, row := range q.Students {
+		r.tags[row.ID] = row.Tag
+	}
 	isNamed, err := r.resolve(ctx, q.What, grades)
 	if err != nil {
 		return nil, nil, err
@@ -54,7 +57,7 @@ func Find(ctx context.Context, con *console.Console, c *client.Client, grades bo
 		}
 		found = append(found, own...)
 		if len(own) == 0 {
-			without = append(without, tagged(row.Name, r.tags[row.ID]))
+			without = append(without, row.Label())
 		}
 	}
 	return found, without, nil
@@ -123,7 +126,7 @@ func (r reader) versions(ctx context.Context, lab taught.Lab, m board.Mark) (fou
 				s.student(), m.Lab))
 		}
 		if r.diff {
-			s.files = changesTo(lab, files)
+			s.files = ChangesTo(lab, files)
 		}
 		found = append(found, s)
 	}

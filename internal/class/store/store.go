@@ -63,6 +63,8 @@ type Class struct {
 	Join       secret.Hashed `json:"join"`
 	// Tickets is the key that signs browser sessions.
 	Tickets []byte `json:"tickets"`
+	// LoggedOut has the IDs of the tickets that were given up, until they would have expired.
+	LoggedOut map[string]time.Time `json:"logged_out,omitempty"`
 	// Closed means that students can join only with their personal links.
 	Closed bool `json:"closed,omitempty"`
 	// Collected is as in class.Overview.

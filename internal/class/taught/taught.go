@@ -43,9 +43,9 @@ func (l Lab) Start(name string) ([]byte, error) {
 
 // Labs reads the labs of a class for its instructor, each once.
 type Labs struct {
-	client *client.Client
-	offers func() ([]class.Offer, error)
-	known  map[string]Lab
+	archive func(context.Context, class.Offer) ([]byte, error)
+	offers  func() ([]class.Offer, error)
+	known   map[string]Lab
 }
 
 // NewLabs returns the labs of the class that an instructor's client reaches.
@@ -54,7 +54,12 @@ func NewLabs(ctx context.Context, c *client.Client) Labs {
 		overview, err := c.Overview(ctx)
 		return overview.Labs, err
 	})
-	return Labs{client: c, offers: offers, known: map[string]Lab{}}
+	return Labs{archive: c.LabArchive, offers: offers, known: map[string]Lab{}}
+}
+
+// StoredLabs returns the labs of a class that offers some of the instructor's own, for its server.
+func StoredLabs(offers []class.Offer, archive func(context.Context, class.Offer) ([]byte, error)) Labs {
+	return Labs{archive: archive, offers: func() ([]class.Offer, error) { return offers, nil }, known: map[string]Lab{}}
 }
 
 // Lab returns the instructor's own lab with a name, or else that of the catalogue.
@@ -85,7 +90,7 @@ func (t Labs) Lab(ctx context.Context, slug string) (lab Lab, err error) {
 }
 
 func (t Labs) ownLab(ctx context.Context, o class.Offer, slug string) (Lab, error) {
-	archive, err := t.client.LabArchive(ctx, o)
+	archive, err := t.archive(ctx, o)
 	if err != nil {
 		return Lab{}, err
 	}

@@ -103,7 +103,7 @@ func (o classAcceptOptions) accept(ctx context.Context, con *console.Console, c 
 
 	var names []string
 	for _, row := range settled {
-		names = append(names, row.Name)
+		names = append(names, row.Label())
 	}
 	state := "no longer listed"
 	if o.undo {
@@ -128,7 +128,7 @@ func (o classAcceptOptions) acceptExercises(ctx context.Context, con *console.Co
 		}
 		switch {
 		case len(rows) == 1 && o.undo:
-			con.Say("%s: %s is no longer accepted", rows[0].Name, name)
+			con.Say("%s: %s is no longer accepted", rows[0].Label(), name)
 		case o.undo:
 			con.Say("%s is no longer accepted for %s", name, plural.Count(len(rows), "student"))
 		case len(rows) != 1:

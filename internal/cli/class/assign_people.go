@@ -85,7 +85,7 @@ func (o classAssignOptions) targets(view board.View, a class.Assignment) (list [
 		return nil, err
 	}
 	for _, row := range rows {
-		t := assign.Target{Name: row.Name, Records: []string{row.ID}}
+		t := assign.Target{Name: row.Label(), Records: []string{row.ID}}
 		for _, other := range row.Merged {
 			t.Records = append(t.Records, other.ID)
 		}
@@ -120,9 +120,9 @@ func studentNames(ctx context.Context, c *client.Client) (map[string]string, err
 	names := map[string]string{}
 	view, err := c.Roster(ctx)
 	for _, row := range slices.Concat(view.Students, view.Dropped) {
-		names[row.ID] = row.Name
+		names[row.ID] = row.Label()
 		for _, other := range row.Merged {
-			names[other.ID] = row.Name
+			names[other.ID] = row.Label()
 		}
 	}
 	return names, err

@@ -149,7 +149,7 @@ func classServe(ctx context.Context, con *console.Console, o classServeOptions) 
 		}
 		_, terminal := console.Terminal(con.Stderr)
 		switch {
-		case links.Join == "":
+		case links.Instructor == "":
 			con.Say("the links of this class were created on another machine and are not stored here; --new-tokens creates new ones")
 		case terminal:
 			con.Say("\n%s\nall links are stored in %s", linksText(links), host.LinksFile(o.Data))

@@ -1,13 +1,9 @@
 package class
 
 import (
-	"bytes"
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -19,36 +15,25 @@ import (
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
-	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/internal/console/overwrite"
-	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
 type classExportOptions struct {
-	data, format, file, evidence string
-	assignment                   string
-	early                        bool
-}
-
-// exportFormats lists the formats of `class export`: two with a line per mark, and those of the package gradebook.
-func exportFormats() []string {
-	names := []string{"json", "csv"}
-	for _, f := range gradebook.Formats {
-		names = append(names, f.Name)
-	}
-	return names
+	gradebook.Request
+	data, file, evidence string
 }
 
 func newExportCommand(con *console.Console) *cobra.Command {
-	o := classExportOptions{format: "json"}
+	o := classExportOptions{Request: gradebook.Request{Format: "json"}}
+	formats := gradebook.ChoiceNames()
 	cmd := &cobra.Command{
 		Use:   "export",
 		Short: "Export the grades for a spreadsheet, Moodle, Canvas or a script",
 		Long: `Exports all grades, including every submission acknowledged so far.
 
   json, csv    each exercise of each student, with its evidence and verdict
-  gradebook    one row per student and one column per lab, as CSV
+  gradebook    one row per student and one column per assignment, as CSV
   xlsx         the same for Excel
   moodle       for Moodle: Grades, Import, CSV file
   canvas       for Canvas: Grades, Import
@@ -74,26 +59,24 @@ effects of editing a lab.
 		},
 	}
 	dataFlag(cmd, &o.data)
-	cmd.Flags().StringVarP(&o.format, "output", "o", o.format, "output format: "+strings.Join(exportFormats(), ", "))
+	cmd.Flags().StringVarP(&o.Format, "output", "o", o.Format, "output format: "+strings.Join(formats, ", "))
 	cmd.Flags().StringVar(&o.file, "file", "", "write the grades to this file instead of printing them")
 	cmd.Flags().StringVar(&o.evidence, "evidence", "",
 		"folder to write the evidence to; grades are then printed only if -o is given")
-	cmd.Flags().StringVar(&o.assignment, "assignment", "", "export only this `assignment`, with its own total")
-	cmd.Flags().BoolVar(&o.early, "early", false, "also grade started work that is not due yet")
-	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(exportFormats(), cobra.ShellCompDirectiveNoFileComp)) // the flag exists
+	cmd.Flags().StringVar(&o.Assignment, "assignment", "", "export only this `assignment`, with its own total")
+	cmd.Flags().BoolVar(&o.Early, "early", false, "also grade started work that is not due yet")
+	complete := cobra.FixedCompletions(formats, cobra.ShellCompDirectiveNoFileComp)
+	_ = cmd.RegisterFlagCompletionFunc("output", complete) // the flag exists
 	return cmd
 }
 
 // classExport writes the evidence if a folder is given, and the marks unless only the evidence was asked for.
 func classExport(ctx context.Context, con *console.Console, o classExportOptions, marksWanted bool) error {
-	if !slices.Contains(exportFormats(), o.format) {
-		return exit.Usagef("unknown format %q: use one of %s", o.format, strings.Join(exportFormats(), ", "))
+	if err := o.Check(); err != nil {
+		return exit.Usagef("%w", err)
 	}
-	if _, terminal := console.Terminal(con.Stdout); terminal && o.format == "xlsx" && o.file == "" {
+	if _, terminal := console.Terminal(con.Stdout); terminal && o.Format == "xlsx" && o.file == "" {
 		return exit.Usagef("an Excel file cannot be shown in a terminal: add --file grades.xlsx")
-	}
-	if o.assignment != "" && o.format == "json" {
-		return exit.Usagef("--assignment needs another format, such as -o moodle; in JSON, each grade names its own")
 	}
 	if err := overwrite.Check("--file", o.file, serverFiles(o.data)...); err != nil {
 		return err
@@ -107,18 +90,14 @@ func classExport(ctx context.Context, con *console.Console, o classExportOptions
 	if err != nil {
 		return err
 	}
-	if o.assignment != "" {
-		overview, err := c.Overview(ctx)
-		if err != nil {
-			return err
-		}
-		if marks, err = gradebook.OnlyAssignment(marks, overview, o.assignment); err != nil {
-			return err
-		}
+	assignments, err := c.Assignments(ctx)
+	if err != nil {
+		return err
 	}
-	if o.early {
-		marks.NotDue = slices.DeleteFunc(marks.NotDue, func(p board.Part) bool { return p.Started })
+	if marks, err = o.Select(marks, assignments); err != nil {
+		return err
 	}
+
 	if o.evidence != "" {
 		if err := exportEvidence(ctx, con, c, marks, o.evidence); err != nil {
 			return err
@@ -135,39 +114,21 @@ func classExport(ctx context.Context, con *console.Console, o classExportOptions
 
 // write prints the marks, or writes them to their file.
 func (o classExportOptions) write(con *console.Console, marks board.Export) error {
-	if o.file == "" {
-		return writeMarks(con, con.Stdout, o.format, marks)
-	}
-	var text bytes.Buffer
-	if err := writeMarks(con, &text, o.format, marks); err != nil {
-		return err
-	}
-	if err := client.WritePrivate(o.file, text.Bytes()); err != nil {
-		return fmt.Errorf("write the grades: %w", err)
-	}
-	con.Say("wrote the grades of %s to %s", plural.Count(len(marks.Students), "student"), o.file)
-	return nil
-}
-
-func writeMarks(con *console.Console, w io.Writer, format string, marks board.Export) error {
-	switch format {
-	case "json":
-		return output.Print(w, output.JSON, marks, output.Rows{})
-	case "csv":
-		return marks.CSV(w)
-	}
-	f, _ := gradebook.Find(format)
-	missing, err := f.Write(w, marks)
-	if errors.Is(err, gradebook.ErrNobody) {
-		return hint.Wrap(err, "import a list of students with `ddsctl class roster --import FILE`, or use -o gradebook")
-	}
+	file, err := o.File(marks)
 	if err != nil {
 		return err
 	}
-	if len(missing) > 0 {
-		con.Say("left out, because the file would not identify them: %s", strings.Join(missing, ", "))
+
+	if o.file == "" {
+		_, err = con.Stdout.Write(file.Text)
+	} else if err = client.WritePrivate(o.file, file.Text); err == nil {
+		con.Say("wrote the grades of %s to %s", plural.Count(file.Students, "student"), o.file)
 	}
-	for _, note := range f.Notes(marks) {
+	if err != nil {
+		return fmt.Errorf("write the grades: %w", err)
+	}
+
+	for _, note := range file.Notes {
 		con.Say("%s", note)
 	}
 	return nil

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/class/board"
 	"github.com/ddsctl/ddsctl/internal/class/gradechange"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/lib/plural"
@@ -32,7 +33,7 @@ func listChanges(con *console.Console, changes []gradechange.Change, students in
 		if names[c.Text] == nil {
 			texts = append(texts, c.Text)
 		}
-		names[c.Text] = append(names[c.Text], c.Name)
+		names[c.Text] = append(names[c.Text], board.Labelled(c.Name, c.Tag))
 	}
 	for _, text := range texts {
 		who := strings.Join(names[text], ", ")

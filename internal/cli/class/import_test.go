@@ -230,6 +230,6 @@ func TestAnAssignmentIsExportedWithItsOwnTotal(t *testing.T) {
 	l.dueNow("week-2")
 	l.ok("assign", "--name", "week-2", "--extend", "2d", "--student", cy)
 	text, said, _ := l.run("export", "-o", "moodle", "--assignment", "week-2")
-	const want = `sharded-redis \(of 1\).*\s.*Ada Lovelace",0,0\s+.*Bob Stone",100,1\s+.*Cy Young",,\s`
+	const want = `week-2 \(%\),week-2 \(of 1\).*\s.*Ada Lovelace",0,0\s+.*Bob Stone",100,1\s+.*Cy Young",,\s`
 	require.Regexp(t, want, text, said)
 }

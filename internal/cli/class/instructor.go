@@ -58,13 +58,14 @@ func printRoster(con *console.Console, view board.View) error {
 		if s.Doubtful > 0 {
 			passed += fmt.Sprintf(" (%d doubtful)", s.Doubtful)
 		}
-		rows = append(rows, []string{s.Name, fmt.Sprintf("%s of %d", console.Points(s.Points), s.Worth), passed, last, console.OrNothing(strings.Join(progress, ", "))})
+		points := fmt.Sprintf("%s of %d", console.Points(s.Points), s.Worth)
+		rows = append(rows, []string{s.Label(), points, passed, last, console.OrNothing(strings.Join(progress, ", "))})
 	}
 	if err := con.Print(view, []string{"STUDENT", "POINTS", "PASSED", "LAST", "LABS"}, rows); err != nil || con.Format != output.Table {
 		return err
 	}
 	for _, s := range view.Dropped {
-		con.Say("dropped: %s, with %s of %d points", s.Name, console.Points(s.Points), s.Worth)
+		con.Say("dropped: %s, with %s of %d points", s.Label(), console.Points(s.Points), s.Worth)
 	}
 	sayStuck(con, view.Stuck)
 	for _, h := range view.Hardest[:min(3, len(view.Hardest))] {

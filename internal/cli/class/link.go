@@ -2,6 +2,7 @@ package class
 
 import (
 	"context"
+	"fmt"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -86,12 +87,17 @@ func classLinks(ctx context.Context, con *console.Console, data string) error {
 		if err != nil {
 			return err
 		}
-		links = host.Links{Instructor: mine, Join: all.Join, Short: all.Code, Server: c.Server()}
+		links = host.Links{Instructor: mine, Join: all.Join, Short: all.Code, Server: c.Server()}.Offered(all.Closed)
 	} else {
 		var err error
 		if links, err = storedLinks(data); err != nil {
 			return err
 		}
+		closed, err := isClosed(ctx, con, data)
+		if err != nil {
+			con.Warn(fmt.Sprintf("the link for students may be closed; the class cannot be read: %v", err))
+		}
+		links = links.Offered(closed)
 	}
 	if con.Format != output.Table {
 		return con.Print(links, nil, nil)
@@ -100,9 +106,24 @@ func classLinks(ctx context.Context, con *console.Console, data string) error {
 	return nil
 }
 
+func isClosed(ctx context.Context, con *console.Console, data string) (bool, error) {
+	c, err := instructor(ctx, con, data)
+	if err != nil {
+		return false, err
+	}
+	defer c.Close()
+
+	info, err := c.Info(ctx)
+	return info.Closed, err
+}
+
 // linksText shows the links with their uses.
 func linksText(links host.Links) string {
 	text := "your page:\n  " + links.Instructor
+	if links.Closed {
+		text += "\nthe common link for students is closed:\n" +
+			"  `ddsctl class link --students` prints their personal links, and --open allows it again"
+	}
 	if links.Join != "" {
 		text += "\nlink for students:\n  " + links.Join
 	}

@@ -45,8 +45,9 @@ answers. The student sees the reason, and it is in the export and the audit log.
 With --all, it leaves the grades that you set for single students alone.
 
 --comment changes no points. It replaces your earlier comment, and an empty one
-removes that. Students read reasons and comments in "ddsctl class status". For
-those who hand in files, "ddsctl class export" has them in a column for feedback.
+removes that. Students read reasons and comments in "ddsctl class status", and
+comments also beside the exercise. For those who hand in files,
+"ddsctl class export" has them in a column for feedback.
 
 ` + instructorWords,
 		Example: `  ddsctl class mark 'Ada Lovelace' join-barrier/straggler 0.5 --reason 'explained in the office hour'
@@ -158,13 +159,13 @@ func comment(ctx context.Context, con *console.Console, c *client.Client, rows [
 			return err
 		}
 		if m.Worth == 0 {
-			without = append(without, row.Name)
+			without = append(without, row.Label())
 			continue
 		}
 		if err := c.SetMark(ctx, row.ID, set); err != nil {
 			return err
 		}
-		commented = append(commented, row.Name)
+		commented = append(commented, row.Label())
 	}
 
 	switch who := strings.Join(commented, ", "); {
@@ -222,7 +223,7 @@ func (o classMarkOptions) storeForAll(ctx context.Context, c *client.Client) err
 func markOf(ctx context.Context, c *client.Client, row board.Row, lab, id string) (board.Mark, error) {
 	marks, err := c.Marks(ctx, row.ID)
 	m := member.Standing{Marks: marks}.Mark(lab, id)
-	m.Name = row.Name
+	m.Name = row.Label()
 	m.Lab, m.Exercise = lab, id
 	return m, err
 }

@@ -6,7 +6,6 @@ import (
 	"encoding/csv"
 	"flag"
 	"fmt"
-	"io"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -18,8 +17,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/gradebook"
 	"github.com/ddsctl/ddsctl/internal/class/store"
-	"github.com/ddsctl/ddsctl/internal/console"
 )
 
 var terms = flag.Int("terms", 2, "how many random terms to play")
@@ -60,9 +59,9 @@ func (a *author) filled() map[string][]string {
 	all, grades := map[string][]string{}, a.grades()
 	grades.Marks = nil // without the feedback, which is no grade
 	for format, nameColumn := range map[string]int{"moodle": 1, "canvas": 0} {
-		var file bytes.Buffer
-		require.NoError(a.t, writeMarks(console.New(nil, io.Discard, io.Discard), &file, format, grades))
-		rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(file.String(), "\ufeff"))).ReadAll()
+		file, err := gradebook.Request{Format: format}.File(grades)
+		require.NoError(a.t, err)
+		rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(string(file.Text), "\ufeff"))).ReadAll()
 		require.NoError(a.t, err)
 		for _, row := range rows[1:] {
 			name := row[nameColumn]

@@ -206,8 +206,8 @@ const maxStuck = 10
 // sayStuck names the students who need help, those with the latest try first.
 func sayStuck(con *console.Console, list []board.Stuck) {
 	for _, s := range list[:min(maxStuck, len(list))] {
-		con.Say("stuck: %s in %s of %s, %d tries in %s, the last one %s ago", s.Name, s.Exercise, s.Lab, s.Tries,
-			output.Age(s.Last.Sub(s.Since)), output.Age(time.Since(s.Last)))
+		con.Say("stuck: %s in %s of %s, %d tries in %s, the last one %s ago", s.Label(), s.Exercise, s.Lab,
+			s.Tries, output.Age(s.Last.Sub(s.Since)), output.Age(time.Since(s.Last)))
 	}
 	if more := len(list) - maxStuck; more > 0 {
 		con.Say("and %d more; -o json lists all", more)

@@ -47,7 +47,7 @@ func (r rosterChange) remove(ctx context.Context, names []string) error {
 	rows, err := r.view.AllNamed(names)
 	for _, row := range rows {
 		work := plural.Count(row.Submissions, "submission")
-		agreed, err := r.agreed(ctx, fmt.Sprintf("remove %s and everything they submitted (%s)?", row.Name, work))
+		agreed, err := r.agreed(ctx, fmt.Sprintf("remove %s and everything they submitted (%s)?", row.Label(), work))
 		if err != nil {
 			return err
 		}
@@ -57,7 +57,7 @@ func (r rosterChange) remove(ctx context.Context, names []string) error {
 		if err := r.c.Remove(ctx, row.ID); err != nil {
 			return err
 		}
-		r.con.Say("removed %s with %s", row.Name, work)
+		r.con.Say("removed %s with %s", row.Label(), work)
 	}
 	return err
 }

@@ -28,10 +28,17 @@ func newListCommand(ws *workspace.Workspace) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if _, err := grader.FetchSeeds(cmd.Context(), ws.Console, l.Lab); err != nil { // and new comments
+				return err
+			}
+
 			entries, rows := []grader.Entry{}, [][]string{}
 			for _, e := range l.Format.Exercises {
 				entry := l.Entry(e)
 				entries = append(entries, entry)
+				if entry.Comment != "" {
+					entry.Title += "; your instructor's comment: " + entry.Comment
+				}
 				rows = append(rows, []string{entry.ID, entry.Kind, entry.State, fmt.Sprintf("%s of %d", console.Points(entry.Points), entry.Worth), entry.Title})
 			}
 			return ws.Print(entries, []string{"EXERCISE", "KIND", "STATE", "POINTS", "WHAT"}, rows, "KIND")

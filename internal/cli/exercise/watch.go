@@ -40,6 +40,7 @@ folder changes or --every has passed, until all pass or you press Ctrl-C.`,
 
 func exerciseWatch(ctx context.Context, ws *workspace.Workspace, name string, args []string, every time.Duration, keep bool) error {
 	last, reports := map[string]string{}, pace{}
+	checked := map[string]string{} // the fingerprint of the files at the last check of each task
 	for {
 		l, err := grader.Open(ctx, ws, name)
 		if err != nil {
@@ -54,6 +55,9 @@ func exerciseWatch(ctx context.Context, ws *workspace.Workspace, name string, ar
 			if l.Done.Of(ex.ID).Passed != nil && len(args) == 0 {
 				continue
 			}
+			files := fingerprintOf(l.Folder())
+			before, wasChecked := checked[ex.ID]
+			l.IsUnchanged, checked[ex.ID] = wasChecked && before == files, files
 			result, err := grader.Attempt(ctx, ws, l, ex, "")
 			if ctx.Err() != nil {
 				return nil

@@ -54,7 +54,7 @@ func attempt(
 		return Grade{}, err
 	}
 	if failure := l.Unapplied(ctx, env, ex); failure != nil {
-		return Grade{Result: *failure}, nil
+		return Grade{Result: *failure}, l.Sheet().NoteFailure(ex, *failure)
 	}
 	if open := l.openPrediction(ex); open != "" && open != answer {
 		outcome := "is measured again"
@@ -74,7 +74,7 @@ func attempt(
 		labcopy.Remember(l.Lab)
 	}
 	if failure := l.OutOfScope(ex, exercise.Grade(ex, evidence), changes); failure != nil {
-		return Grade{Result: *failure}, nil
+		return Grade{Result: *failure}, l.Sheet().NoteFailure(ex, *failure)
 	}
 	evidence.Source = source
 	result, err := l.record(ex, evidence)
@@ -158,6 +158,10 @@ func CollectLive(
 func (l *Lab) record(ex format.Exercise, evidence exercise.Evidence) (exercise.Result, error) {
 	result := l.Sheet().Grade(ex, evidence)
 	l.keepMeasurement(ex, evidence, result.Verdict)
+	if l.IsUnchanged && !result.Passed() && !l.Sheet().Improves(result, ex) {
+		return result, nil
+	}
+
 	_, err := l.Sheet().Record(ex, evidence, result)
 	return result, err
 }

@@ -32,6 +32,9 @@ type Lab struct {
 	unseen  []string // questions that the learner's class has just changed
 	applied bool     // the lesson has just applied the learner's copy
 
+	// IsUnchanged is set if a task is checked again by itself, with the same files. A failure is then no new attempt.
+	IsUnchanged bool
+
 	inLesson bool // the lesson decides the order of the exercises
 
 	notRunning error // why not, if the engine knows the lab
@@ -143,7 +146,7 @@ func OpenExercise(ctx context.Context, ws *workspace.Workspace, name, id string)
 		return nil, format.Exercise{}, err
 	}
 	ex, err := l.Find(id)
-	if err != nil || ex.Predict == nil {
+	if err != nil {
 		return l, ex, err
 	}
 	changed, err := FetchSeeds(ctx, ws.Console, l.Lab)

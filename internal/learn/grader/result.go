@@ -84,6 +84,9 @@ func tellResult(
 	if points := l.Sheet().Points(ex, state); points > 0 || r.Verdict != expect.Unknown {
 		con.Tell("   %s of %d points%s", console.Points(points), r.Worth, paidWords(state))
 	}
+	if comment := l.Sheet().Comment(ex.ID); comment != "" {
+		con.Tell("   your instructor's comment: %s", comment)
+	}
 	if sentence := r.Misconception(ex); sentence != "" {
 		return state, con.Markdown(sentence)
 	}

@@ -25,6 +25,8 @@ type Entry struct {
 	Attempts int      `json:"attempts"`
 	Hints    int      `json:"hints_taken"`
 	Needs    []string `json:"needs"`
+	// Comment is that of the instructor of the learner's class.
+	Comment string `json:"comment,omitempty"`
 }
 
 // Entry returns an exercise with the learner's progress.
@@ -41,7 +43,8 @@ func (l *Lab) Entry(e format.Exercise) Entry {
 	}
 	return Entry{ID: e.ID, Lab: l.Slug, Title: e.Title, Kind: string(e.Kind()), State: state,
 		Points: l.Sheet().Points(e, done), Worth: e.Worth(),
-		Attempts: len(done.Attempts), Hints: done.Hints, Needs: append([]string{}, e.Needs...)}
+		Attempts: len(done.Attempts), Hints: done.Hints, Needs: append([]string{}, e.Needs...),
+		Comment: l.Sheet().Comment(e.ID)}
 }
 
 // Showing is the JSON output of `ddsctl exercise show`. It must stay compatible.
@@ -71,6 +74,10 @@ func Text(s Showing) string {
 		for _, c := range s.Checks {
 			fmt.Fprintf(&b, "\n- %s", c)
 		}
+	}
+	if s.Comment != "" { // in a code span, because it is plain text
+		fence := strings.Repeat("`", 1+strings.Count(s.Comment, "`"))
+		fmt.Fprintf(&b, "\n\n**Your instructor's comment:** %s %s %[1]s", fence, s.Comment)
 	}
 	command := "ddsctl exercise check " + s.ID
 	switch {

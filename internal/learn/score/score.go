@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/member"
 	"github.com/ddsctl/ddsctl/internal/class/outbox"
+	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
@@ -71,6 +72,7 @@ func (s Sheet) Record(ex format.Exercise, e exercise.Evidence, r exercise.Result
 	if err != nil || r.Verdict == expect.Unknown && !improves(r, state) {
 		return state, err
 	}
+	e.Failed = failedChecks(ex, r)
 	if r.Passed() || s.provesPart(ex, r, state) { // first, so that there are never points without evidence
 		text, err := Encode(outbox.Minimal(ex, s.label(ex, e)))
 		if err != nil {
@@ -80,14 +82,40 @@ func (s Sheet) Record(ex format.Exercise, e exercise.Evidence, r exercise.Result
 			return state, err
 		}
 		member.DropAttempt(s.lab, ex.ID)
+	} else if err := s.NoteFailure(ex, r); err != nil {
+		return state, err
 	}
 	attempt := progress.Attempt{Answer: e.Answer, Passed: r.Passed(), Points: r.Points, Verdict: string(r.Verdict)}
-	if len(ex.Choices()) > 0 || (e.Measure != nil && s.version != "") {
+	if len(ex.Choices()) > 0 || e.Measure != nil {
 		attempt.Asked = &progress.Asked{
 			LabVersion: s.version, Seed: e.Seed, Hints: state.Hints, Revealed: state.Revealed != nil,
 		}
 	}
 	return s.store.Attempt(s.lab, ex.ID, attempt)
+}
+
+// NoteFailure lets the learner's class know which checks the files of KeepSource have failed.
+func (s Sheet) NoteFailure(ex format.Exercise, r exercise.Result) error {
+	return member.NoteFailure(s.lab, ex.ID, failedChecks(ex, r))
+}
+
+// failedChecks returns the author's texts of the checks that a task has failed. What they have found stays on this
+// machine, because it may quote any of the learner's files.
+func failedChecks(ex format.Exercise, r exercise.Result) (texts []string) {
+	for _, c := range r.Checks {
+		if c.Verdict == expect.Fails && ex.Predict == nil {
+			texts = append(texts, c.Text)
+		}
+	}
+	return texts
+}
+
+// Comment returns the instructor's comment on the learner's work in an exercise, as of the last contact, or "".
+func (s Sheet) Comment(id string) string {
+	if standing := s.standing(); standing != nil {
+		return output.Plain(standing.Mark(s.lab, id).Comment)
+	}
+	return ""
 }
 
 // KeepSource keeps the files that are about to be checked, so that a class gets them even if they do not pass, or do
@@ -116,6 +144,12 @@ func (s Sheet) provesPart(ex format.Exercise, r exercise.Result, state progress.
 	}
 	kept, _ := s.store.Evidence(s.lab, ex.ID) // evidence that cannot be read is replaced
 	return len(kept) == 0 || state.Revealed == nil && improves(r, state)
+}
+
+// Improves reports whether a result earns more points than the best attempt so far.
+func (s Sheet) Improves(r exercise.Result, ex format.Exercise) bool {
+	done, _ := s.Load() // Record reports progress that cannot be read
+	return improves(r, done.Of(ex.ID))
 }
 
 func improves(r exercise.Result, state progress.Exercise) bool {

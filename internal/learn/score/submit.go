@@ -128,4 +128,5 @@ func (s Sheet) submitTries(ctx context.Context, m client.Member) {
 	for _, one := range all {
 		_, _ = c.Submit(ctx, m.ID, one)
 	}
+	_, _ = member.FetchStanding(ctx, m, c) // for new comments; otherwise the next contact gets them
 }

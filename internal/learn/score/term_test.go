@@ -217,9 +217,13 @@ func (t *term) compareViews() {
 	export := b.Export(t.now())
 	require.Equal(t.t, b.View().Students, export.Students)
 	book, moodle, canvas := t.table("gradebook", export), t.table("moodle", export), t.table("canvas", export)
-	columns := len(export.Labs)
+	columns := len(export.Columns)
 	possible := t.sum(canvas[1][5:]...)
-	require.Equal(t.t, possible, t.sum(regexp.MustCompile(`\d+`).FindAllString(strings.Join(moodle[0], " "), -1)...))
+	var maxima []string
+	for _, found := range regexp.MustCompile(`\(of (\d+)\)`).FindAllStringSubmatch(strings.Join(moodle[0], " "), -1) {
+		maxima = append(maxima, found[1])
+	}
+	require.Equal(t.t, possible, t.sum(maxima...))
 	for i, row := range export.Students {
 		totals := map[string]float64{"marks": t.counted(b.Marks(row.ID))}
 		for _, p := range row.Labs {

@@ -35,7 +35,7 @@ type Attempt struct {
 	Passed  bool      `json:"passed"`
 	Points  float64   `json:"points"` // before the deduction for hints
 	Verdict string    `json:"verdict"`
-	// Asked is set for an answer to a question with choices, or to any in a class's lab. Older versions left it out.
+	// Asked is set for an answer to a question. Older versions left it out.
 	Asked *Asked `json:"asked,omitempty"`
 }
 

@@ -3,7 +3,7 @@
 
 const askEvery = 5000; // ms
 const silence = 40000; // the server sends an event at least every 15 seconds
-const patience = 3000; // a connection that returns within this time is not worth a message
+const patience = 3000; // a connection that returns within this time is not called lost
 
 const board = () => document.getElementById("board");
 
@@ -11,6 +11,12 @@ function show(live, text) {
   const state = document.getElementById("state");
   state.dataset.live = live ? "yes" : "no";
   state.textContent = text;
+}
+
+// showCurrent is for a page that has the server's latest version. The server itself may have lost its store.
+function showCurrent() {
+  if (document.getElementById("stale")) show(false, "out of date");
+  else show(true, "live");
 }
 
 const units = [["day", 86400], ["hour", 3600], ["minute", 60]];
@@ -79,6 +85,7 @@ function update(old, fresh) {
 let shown = location.search; // the query that the board was loaded with
 let loading = false;
 let again = false;
+let retry;
 let failing = 0; // when the server was first out of reach
 
 // load shows the current version.
@@ -100,17 +107,19 @@ export async function load() {
         return;
       }
       const focus = document.activeElement;
+      for (const part of page.querySelectorAll("[data-follows]")) update(document.getElementById(part.id), part);
       update(board(), document.adoptNode(fresh));
       localTimes();
       shown = wanted;
       if (focus !== document.activeElement && focus.isConnected) focus.focus({ preventScroll: true });
     }
     failing = 0;
-    show(true, "live");
+    showCurrent();
   } catch {
     failing ||= Date.now();
-    if (Date.now() - failing >= patience) show(false, "connection lost, trying again");
-    setTimeout(load, 1000);
+    show(false, Date.now() - failing < patience ? "connecting" : "connection lost, trying again");
+    clearTimeout(retry);
+    retry = setTimeout(load, 1000);
   } finally {
     loading = false;
     if (again) load();
@@ -126,11 +135,12 @@ export function startLive() {
       source.addEventListener(kind, (event) => {
         heard = Date.now();
         if (event.data !== board().dataset.version) load();
-        else if (!failing) show(true, "live");
+        else if (!failing) showCurrent();
       });
     }
     source.addEventListener("error", () => {
       heard = 0;
+      load(); // it finds out whether the page is still current
     });
   };
   listen();

@@ -1,6 +1,7 @@
 // The script of all pages. They also work without it, but then they do not update themselves.
 import { startJoin } from "./join.js";
 import { localTimes, startLive } from "./live.js";
+import { startSending } from "./send.js";
 import { startTable } from "./table.js";
 
 // takeToken returns the token that a link carries after the #, and removes it from the address bar, which others may
@@ -8,7 +9,7 @@ import { startTable } from "./table.js";
 function takeToken() {
   // Links write each & after the # as %26, so that a shell does not interpret it.
   const token = new URLSearchParams(location.hash.slice(1).replaceAll("%26", "&")).get("token");
-  if (token) history.replaceState({ hash: location.hash }, "", location.pathname);
+  if (token) history.replaceState({ hash: location.hash }, "", location.pathname + location.search);
   return token;
 }
 
@@ -20,16 +21,6 @@ function enter(form, token) {
   form.submit();
 }
 
-// send carries out what a button stands for. The page then shows the result, as it shows all changes.
-async function send(event) {
-  const button = event.target.closest("button[data-send]");
-  if (!button) return;
-  button.disabled = true;
-  const answer = await fetch(button.dataset.send, { method: button.dataset.method }).catch(() => null);
-  button.disabled = false;
-  if (!answer?.ok) button.textContent = "That did not work. Try again";
-}
-
 const token = takeToken();
 const form = document.querySelector("#login, #enter");
 if (form) enter(form, token);
@@ -37,10 +28,10 @@ const steps = document.getElementById("steps");
 if (!steps) history.replaceState(null, "", location.href);
 else if (history.state?.hash) startJoin(steps, location.origin + location.pathname + history.state.hash);
 // Another link that is opened in the same tab differs only after the #, so the browser does not load the page again.
-if (steps) addEventListener("hashchange", () => location.reload());
+addEventListener("hashchange", () => (steps || location.hash.includes("token=")) && location.reload());
 localTimes();
+startSending();
 if (document.getElementById("board")) {
-  document.addEventListener("click", send);
   startTable();
   startLive();
 }

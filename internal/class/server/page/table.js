@@ -1,5 +1,5 @@
 // The table of students: its headings sort it, and the search field selects among them. The server does both, because
-// the page has only a part of a large class.
+// the page has only a part of a large class. It also describes the download that the form for grades selects.
 import { load } from "./live.js";
 
 // ask shows the first page for other parameters.
@@ -24,7 +24,15 @@ function closeMenus(node) {
   for (const menu of document.querySelectorAll("details.menu[open]")) if (!menu.contains(node)) menu.open = false;
 }
 
+function describeDownload(event) {
+  const form = event.target.closest("#export");
+  if (!form) return;
+  const { format, assignment, early } = form.elements;
+  ask({ format: format.value, assignment: assignment.value, early: early.checked ? "on" : "" });
+}
+
 export function startTable() {
+  document.addEventListener("change", describeDownload);
   document.addEventListener("click", choose);
   document.addEventListener("click", (event) => closeMenus(event.target));
   document.addEventListener("keydown", (event) => event.key === "Escape" && closeMenus(null));

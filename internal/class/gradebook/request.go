@@ -1,0 +1,114 @@
+package gradebook
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/internal/class/assign"
+	"github.com/ddsctl/ddsctl/internal/class/board"
+	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/lib/hint"
+)
+
+// Request is what the instructor wants to export, with `class export` or on the page. Both get the same File.
+type Request struct {
+	// Format is the name of a Choice.
+	Format string
+	// Assignment is the only one to export, or "" for all.
+	Assignment string
+	// Early also grades started work that is not due yet.
+	Early bool
+}
+
+// Choice is a format that a Request can name.
+type Choice struct{ Name, Title string }
+
+// Choices returns the Formats, and the two with a line for each mark.
+func Choices() (all []Choice) {
+	for _, f := range Formats {
+		all = append(all, Choice{f.Name, f.Title})
+	}
+	return append(all, Choice{"csv", "Each exercise (CSV)"}, Choice{"json", "Each exercise (JSON)"})
+}
+
+// ChoiceNames returns the names of the Choices.
+func ChoiceNames() (names []string) {
+	for _, c := range Choices() {
+		names = append(names, c.Name)
+	}
+	return names
+}
+
+// Check returns an error if no class could fulfil the request.
+func (q Request) Check() error {
+	switch {
+	case !slices.Contains(ChoiceNames(), q.Format):
+		return fmt.Errorf("unknown format %.40q: use one of %s", q.Format, strings.Join(ChoiceNames(), ", "))
+	case q.Assignment != "" && q.Format == "json":
+		return errors.New("one assignment needs another format, such as moodle; in JSON, each grade names its own")
+	}
+	return nil
+}
+
+// Select returns the part of a class's marks that the request asks for.
+func (q Request) Select(marks board.Export, assignments []class.Assignment) (board.Export, error) {
+	if q.Assignment != "" {
+		a, err := assign.Named(assignments, q.Assignment)
+		if err != nil {
+			return marks, err
+		}
+		marks = marks.Only(a)
+	}
+	if q.Early {
+		marks = marks.Early()
+	}
+	return marks, nil
+}
+
+// File is an export, with what the instructor should know before using it.
+type File struct {
+	Name, MediaType string
+	Text            []byte
+	// Students is the number of students in the file.
+	Students int
+	// Notes name the students and the grades that are missing, with the reasons.
+	Notes []string
+}
+
+// File writes the marks that Select has returned.
+func (q Request) File(marks board.Export) (File, error) {
+	var text bytes.Buffer
+	var err error
+	out := File{Students: len(marks.Students)}
+	switch f, isGradebook := Find(q.Format); {
+	case isGradebook:
+		var missing []string
+		missing, err = f.Write(&text, marks)
+		if len(missing) > 0 {
+			out.Notes = []string{"left out, because the file would not identify them: " + strings.Join(missing, ", ")}
+		}
+		out.Name, out.MediaType = f.File, f.Content
+		out.Students -= len(missing)
+		out.Notes = append(out.Notes, f.Notes(marks)...)
+	case q.Format == "csv":
+		out.Name, out.MediaType = "class.csv", "text/csv; charset=utf-8"
+		err = marks.CSV(&text)
+	default:
+		out.Name, out.MediaType = "class.json", "application/json"
+		err = output.Print(&text, output.JSON, marks, output.Rows{})
+	}
+	if errors.Is(err, ErrNobody) {
+		err = hint.Wrap(err, "import a list of students with `ddsctl class roster --import FILE`, "+
+			"or use the format gradebook")
+	}
+
+	if q.Assignment != "" {
+		out.Name = q.Assignment + "-" + out.Name
+	}
+	out.Text = text.Bytes()
+	return out, err
+}
