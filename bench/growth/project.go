@@ -29,7 +29,7 @@ var projectRows = []row{
 	}},
 	{name: "lab down", usual: 3, unit: "replicas", containers: true, once: true,
 		prepare: func(in *input) (command, error) {
-			return command{args: words("lab down %s", projectName()), shows: "removed"}, in.runningProject()
+			return command{args: words("lab down %s --volumes", projectName()), shows: "removed"}, in.runningProject()
 		}},
 }
 
@@ -63,7 +63,7 @@ workloads: [{name: users, target: "redis://s%d:6379", arrival: {rate: 20}}]
 
 // replicatedProject writes the folder shop, with the replicas of one service. Its containers are removed at the end.
 func (in *input) replicatedProject() error {
-	in.cleanup = append(in.cleanup, words("lab down %s", projectName()))
+	in.cleanup = append(in.cleanup, words("lab down %s --volumes", projectName()))
 	const compose = "name: %s\nservices:\n  cache: {image: ddsctl/redis, expose: [6379], scale: %d}\n"
 	return in.write("shop/compose.yaml", fmt.Sprintf(compose, projectName(), in.size))
 }
