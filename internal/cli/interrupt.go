@@ -1,6 +1,10 @@
 package cli
 
-import "github.com/spf13/cobra"
+import (
+	"slices"
+
+	"github.com/spf13/cobra"
+)
 
 // openEnded lists the commands whose normal end is Ctrl-C, with the flags that decide it. They exit as if they had
 // ended by themselves. Every other command that is interrupted ends with its signal. `traffic run` is not listed: its
@@ -12,7 +16,7 @@ var openEnded = map[string]func(*cobra.Command) bool{
 	"ddsctl exercise watch": always,
 	"ddsctl implement":      lacks("once"),
 	"ddsctl lab logs":       has("follow"),
-	"ddsctl lab watch":      lacks("once"),
+	"ddsctl lab watch":      lacks("once", "until"),
 	"ddsctl learn":          always,
 	"ddsctl lecture":        always,
 	"ddsctl tap":            lacks("for"),
@@ -34,6 +38,8 @@ func has(name string) func(*cobra.Command) bool {
 	}
 }
 
-func lacks(name string) func(*cobra.Command) bool {
-	return func(cmd *cobra.Command) bool { return !has(name)(cmd) }
+func lacks(names ...string) func(*cobra.Command) bool {
+	return func(cmd *cobra.Command) bool {
+		return !slices.ContainsFunc(names, func(name string) bool { return has(name)(cmd) })
+	}
 }

@@ -1,14 +1,10 @@
 package ddstest
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"time"
 
-	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
@@ -26,7 +22,10 @@ import (
 func (s *System) Expect(condition string, within time.Duration) {
 	s.t.Helper()
 	start := time.Now()
-	s.must(fmt.Sprintf("expect %s within %v", condition, within), await(s.ctx, s.lab, condition, within))
+	seen := observe.Watch(s.ctx, s.lab, observe.Options{})
+	defer seen.Close()
+
+	s.must(fmt.Sprintf("expect %s within %v", condition, within), check.Expect(s.ctx, seen, condition, within))
 	s.t.Logf("ddstest: %s, after %v", condition, time.Since(start).Round(100*time.Millisecond))
 }
 
@@ -51,7 +50,7 @@ func (s *System) Figure(figure string, over time.Duration) float64 {
 	s.must("measure "+figure, err)
 	value, ok := compiled.Measure(run)
 	if !ok {
-		s.must("measure "+figure, unmeasured(nil))
+		s.must("measure "+figure, check.NoFigure(nil))
 	}
 	return value
 }
@@ -60,27 +59,3 @@ const (
 	minMeasured   = 2 * time.Second // a shorter time may contain no whole report of the traffic
 	firstSnapshot = time.Minute     // how long a busy engine may take to deliver it
 )
-
-// unmeasured returns the error for a figure that has no value. cause may be nil.
-func unmeasured(cause error) error {
-	return hint.Wrap(errors.Join(errors.New("nothing was measured"), cause),
-		"check the names in its labels; figures of requests need traffic, such as that of System.Traffic")
-}
-
-// await returns nil as soon as a lab meets a condition. If that takes too long, it returns the reason.
-func await(ctx context.Context, lab observe.Source, condition string, within time.Duration) error {
-	seen := observe.Watch(ctx, lab, observe.Options{})
-	defer seen.Close()
-	err := check.Until(ctx, seen, condition, seen.Now().Add(within), func(s telemetry.Snapshot) error {
-		for _, f := range s.Faults {
-			if f.Verified == string(wire.No) {
-				return fmt.Errorf("it is true, but the fault %s %s has no effect", f.Kind, f.Target)
-			}
-		}
-		return nil
-	})
-	if check.VerdictOf(err) == expect.Unknown {
-		return unmeasured(err)
-	}
-	return err
-}

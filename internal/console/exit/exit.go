@@ -41,6 +41,14 @@ func Usagef(format string, args ...any) error {
 // ErrUnmet is returned if a check failed and its details are already printed.
 var ErrUnmet = errors.New("some checks failed")
 
+// unmetError marks an error as a failed check, without changing its text.
+type unmetError struct{ error }
+
+func (u unmetError) Unwrap() []error { return []error{u.error, ErrUnmet} }
+
+// AsUnmet marks err, which must not be nil, as the reason why a check has failed.
+func AsUnmet(err error) error { return unmetError{err} }
+
 // Code returns the documented exit code for an error.
 func Code(err error) int {
 	var usage usageError
