@@ -37,10 +37,18 @@ func disturbance(e format.Experiment, t Trial) string {
 	if healedEarly(e, t, during) {
 		return "the failure was healed before the end"
 	}
-	if waits := hostload.Of(during); waits.ExplainsFailure() || waits.Backlog {
+	if t.isSpoiltBy(hostload.Of(during)) {
 		return hostload.Mark
 	}
 	return ""
+}
+
+// isSpoiltBy reports whether the machine was too busy for a trial.
+func (t Trial) isSpoiltBy(waits hostload.Disturbance) bool {
+	if t.Paired {
+		return hostload.ExcusesLateness(waits)
+	}
+	return waits.SkewsComparison()
 }
 
 func otherFault(t Trial, s telemetry.Snapshot) string {

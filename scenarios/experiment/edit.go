@@ -23,8 +23,7 @@ func replacementsIn(lines []trylist.Line) (all []replacement) {
 	for _, pair := range paired(lines) {
 		earlier := all
 		for _, r := range pair.replacements() {
-			repeats := func(other replacement) bool { return other.from == r.from && other.to == r.to }
-			if !slices.ContainsFunc(earlier, repeats) {
+			if !slices.Contains(earlier, r) {
 				all = append(all, r)
 			}
 		}

@@ -95,6 +95,8 @@ type Trial struct {
 	Pricing *Pricing `json:"pricing,omitempty"`
 	Result
 
+	// Paired is true if the control runs at the same time, so that a busy machine slows down both.
+	Paired bool `json:"-"`
 	// Healthy is a trial of the same design without the failure, or nil. Its harms count as this trial's.
 	Healthy *Trial `json:"-"`
 	// Wait is what the trial is waiting for, or nil. Repeats is how often it has been started again.

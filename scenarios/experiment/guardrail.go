@@ -170,13 +170,26 @@ func harmsToContent(e format.Experiment, control, t Trial) (harms []Harm) {
 	return harms
 }
 
+// brokenRequirements returns those that a trial breaks. One that the control breaks too is no new harm, but it takes
+// away from a gain: the design has improved the figure, and not what the figure stands for.
 func brokenRequirements(e format.Experiment, control, t Trial) (harms []Harm) {
 	for i, r := range requirementsOf(e) {
-		if own := t.check(i); own.Verdict == expect.Fails && control.check(i).Verdict != expect.Fails {
-			harms = append(harms, Harm{Text: r.Otherwise + " (" + own.Text + ")", Kind: r.Expect, Grave: !r.TradeOff})
+		own, isNew := t.check(i), control.check(i).Verdict != expect.Fails
+		if own.Verdict == expect.Fails && (isNew || improvesAFigure(e, control, t)) {
+			text := r.Otherwise + " (" + own.Text + ")"
+			harms = append(harms, Harm{Text: text, Kind: r.Expect, Grave: isNew && !r.TradeOff})
 		}
 	}
 	return harms
+}
+
+func improvesAFigure(e format.Experiment, control, t Trial) bool {
+	if control.Valid() && t.Valid() && Compare(e, control.Result, t.Result) == Better {
+		return true
+	}
+
+	hasPrices := e.Price != nil && control.priceProblem() == "" && t.priceProblem() == ""
+	return hasPrices && Compare(PriceOf(e), *control.Price, *t.Price) == Better
 }
 
 // grows reports whether a bad part of the requests is clearly larger than usual, by at least some share of all.

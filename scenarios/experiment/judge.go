@@ -79,6 +79,7 @@ func (t Trial) pricing() Trial {
 	p := t.Pricing
 	return Trial{
 		Began: p.Began, From: p.From, To: p.To, Faults: p.Faults, Printed: p.Printed, Growing: p.Growing, Seen: t.Seen,
+		Paired: t.Paired,
 	}
 }
 
@@ -113,6 +114,9 @@ func judgePhase(e format.Experiment, t Trial) Result {
 		r.Problem = "too few responses for " + e.Value
 	default:
 		r.Noise = noise(e, r, hostload.Of(period.Until(window.Snapshots, t.To)).Delay(hostload.Latency))
+		if e.Noise == 0 {
+			r.Noise += spreadOfFew(subjectOf(e), window)
+		}
 	}
 	return r
 }
@@ -145,6 +149,22 @@ func hasFewResponses(figure expect.Subject, run expect.Run) bool {
 		return timed != nil && responses < minForMedian
 	}
 	return timed != nil && responses < minMeasured
+}
+
+// spreadOfFew returns how far chance can move a median of fewer than minMeasured latencies: by half their range. It
+// returns 0 for any other figure.
+func spreadOfFew(figure expect.Subject, run expect.Run) (seconds float64) {
+	if figure.Percentile == 0 {
+		return 0
+	}
+
+	for _, t := range timedIn(run, figure.Workload) {
+		if t.Latency.Count >= minMeasured {
+			return 0
+		}
+		seconds = max(seconds, (t.Latency.Max-t.Latency.Min)/2)
+	}
+	return seconds
 }
 
 // noise returns how far chance can move a value. Counts are of random arrivals, unless they are declared as regular.

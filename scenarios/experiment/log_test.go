@@ -26,6 +26,7 @@ func TestAnEditIsNamedAfterWhatItChanges(t *testing.T) {
 		{"limit 20 → 40", "-limit: 20 # files", "+limit: 40 # files"},
 		{"--ttl 3s → 1h", "-command: node --ttl 3s --wait 2s", "+command: node --ttl 1h --wait 2s"},
 		{"TTL 1 → 5", "-environment.TTL: 1", "+environment.TTL: 5", "-environment.TTL: 1", "+environment.TTL: 5"},
+		{"retries 1 → 3, timeout 1 → 3", "-retries: 1", "+retries: 3", "-timeout: 1", "+timeout: 3"},
 		{"BUDGET 0.1 → 0.2", "-BUDGET = 0.1", "+BUDGET = 0.2"},
 		{"ttl 2s → 24h", "-set beresp.ttl = 2s;", "+set beresp.ttl = 24h;"},
 		{"raise → return", "-raise # our own caller gets an error", "+return"},
@@ -77,6 +78,14 @@ func TestEachEditHasOneRow(t *testing.T) {
 	assert.Len(t, log, maxEdits+1)
 	assert.Equal(t, "before", log[0].Design)
 	assert.Empty(t, log.Of("v2"))
+}
+
+func TestAnEditOfTwoSettingsIsNotInTheSeriesOfOneOfThem(t *testing.T) {
+	entry := func(lines ...string) Entry { return Entry{EditLines: editOf(lines...).EditLines} }
+	retries := entry("-retries: 1", "+retries: 3")
+
+	assert.True(t, retries.isInSeriesWith(entry("-retries: 1", "+retries: 5")))
+	assert.False(t, retries.isInSeriesWith(entry("-retries: 1", "+retries: 3", "-timeout: 1", "+timeout: 3")))
 }
 
 func TestRowsThatVaryOneNumberStandInItsOrder(t *testing.T) {

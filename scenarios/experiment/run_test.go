@@ -226,6 +226,29 @@ func TestADisturbedTrialClaimsNothing(t *testing.T) {
 	}
 }
 
+func TestABusyMachineGivesNoVerdictOnASingleTrial(t *testing.T) {
+	for _, c := range []struct {
+		waited float64
+		paired bool
+		want   string
+	}{
+		{0.006, false, "no clear difference"},
+		{0.021, false, "not compared: the machine was busy"},
+		{0.021, true, "no clear difference"},
+		{0.05, true, "not compared: the machine was busy"},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			e, lab := deadShard(), newShop()
+			control := lab.try(t, Order{Experiment: e}, nil)
+
+			lab.change(func() { lab.waited = c.waited })
+			trial := lab.try(t, Order{Experiment: e, Trial: Trial{Paired: c.paired}}, nil)
+
+			assert.Equal(t, c.want, Weigh(e, control, trial).String(), c)
+		})
+	}
+}
+
 func TestACommandThatFailsBeforeATrialSaysWhy(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		e, lab := deadShard(), newShop()

@@ -56,6 +56,24 @@ func TestAReleasedExperimentPassesWithoutDeclarations(t *testing.T) {
 	}
 }
 
+func TestAnEditThatOnlyImprovesTheFigureIsNotPlainlyBetter(t *testing.T) {
+	for name, want := range map[string]string{
+		"faas-2fa.experiment-lost-responses":    "a trade-off: users get codes that do not work",
+		"replicated-service.experiment-restart": "a trade-off: the replicas still reject lookups",
+	} {
+		s := opened(t, named(t, name))
+		r, err := s.Load(t.Context())
+		require.NoError(t, err)
+		tried := redeclared(t, s, r, func(*format.Experiment) {})
+		e, control, fix := tried.Experiment, tried.Trials[0].Trial, tried.Trials[1].Trial
+
+		hiding := control // the lab behaves as before, but the figure is that of the fix
+		hiding.Value, hiding.Noise = fix.Value, fix.Noise
+		assert.Contains(t, experiment.Weigh(e, control, hiding).String(), want)
+		assert.Empty(t, experiment.Weigh(e, control, fix).Harms, name)
+	}
+}
+
 func TestAPercentileOfAFewResponsesIsUnknown(t *testing.T) {
 	s := opened(t, named(t, "faas-decorator.experiment-cold-starts"))
 	r, err := s.Load(t.Context())

@@ -14,9 +14,9 @@ import (
 const earlierFile = "../../../scenarios/exercise/earlier.json"
 
 // earlierFingerprints returns the fingerprints that the lab's lab.yaml has without some of its unplayed variants, and
-// if one of its questions gets back the tolerance in earlierFile, or its steps their released titles. A recording with
-// such a fingerprint is still valid: neither changes anything in the lab, and a replay uses today's. If a file cannot
-// be read, there are none.
+// if one of its questions gets back the tolerance in earlierFile, its steps their released titles, or if its
+// experiments have no `must`. A recording with such a fingerprint is still valid: none of these changes anything in the
+// lab, and a replay uses today's. If a file cannot be read, there are none.
 func (s Subject) earlierFingerprints(unplayedVariants []string) (fingerprints []string) {
 	read := func(name string, decode func([]byte, any) error) (tree map[string]any) {
 		if text, err := os.ReadFile(filepath.Join(s.Dir, filepath.FromSlash(name))); err == nil {
@@ -54,6 +54,13 @@ func (s Subject) earlierFingerprints(unplayedVariants []string) (fingerprints []
 		if title, shows := keys["show"].(string); shows {
 			keys["show"] = format.FormerTitle(s.Lab, title)
 		}
+	}
+	add()
+
+	experiments, _ := lab["experiments"].([]any)
+	for _, e := range experiments {
+		keys, _ := e.(map[string]any)
+		delete(keys, "must")
 	}
 	add()
 	return fingerprints

@@ -56,6 +56,8 @@ experiments:
     window: 10s # the replica drains for two seconds, and loads for five
     figure: failed lookups
     value: failed{workload=readers}
+    must: # a canned entry in place of each 503 only hides them
+      - {expect: "errors{from=balancer} < 5%", otherwise: the replicas still reject lookups, trade_off: true}
     price:
       figure: probes, even when idle
       value: rate{from=balancer}

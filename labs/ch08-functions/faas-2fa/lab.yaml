@@ -109,6 +109,8 @@ experiments:
     window: 8s
     figure: duplicate messages
     value: increase(stat:ledger_duplicates{node=sms})
+    must: # with a key alone, a retry replaces the code in the only message
+      - {expect: "increase(stat:event_dead{node=phones}) < 3", otherwise: users get codes that do not work}
     price: # without retries, there are no duplicates either
       figure: logins lost in an outage
       steps:
