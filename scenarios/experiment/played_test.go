@@ -32,6 +32,10 @@ func played(t *testing.T, name string) experiment.Table {
 	require.NoError(t, err)
 	declared := experiment.Declare(lab.Format, parts[1])
 	require.NotNil(t, declared, name)
+
+	if len(log[0].Checks) == 0 { // it was played before the lab had a `must`, and a Log has no Snapshots to judge
+		declared.Experiment.Must = nil
+	}
 	return log.Table(declared.Experiment)
 }
 
