@@ -73,7 +73,7 @@ func (p Player) Play(ctx context.Context, s Side, isNew bool) (Round, error) {
 
 // try runs a trial, which heals its own faults in the end, and reads responses during its window.
 func (p Player) try(ctx context.Context, e format.Experiment, named experiment.Trial) (r Round, err error) {
-	e.Lasts = false
+	e.Lasts, named.Paired = false, true
 	reader := p.readInBackground(ctx)
 	r.Trial, err = experiment.Run(ctx, p.Lab, p.Seen, experiment.Order{Experiment: e, Trial: named},
 		func(t experiment.Trial) {
