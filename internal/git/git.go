@@ -19,7 +19,19 @@ var settings = []string{
 // ownIndexSettings keep Git from writing a shared index into the repository, and from leaving out files.
 var ownIndexSettings = []string{"-c", "core.splitIndex=false", "-c", "core.sparseCheckout=false"}
 
-// call describes how to run Git.
+// repositoryVariables point Git at a repository, whichever folder it runs in. Git exports them to its hooks.
+var repositoryVariables = []string{
+	"GIT_DIR", "GIT_COMMON_DIR", "GIT_WORK_TREE", "GIT_IMPLICIT_WORK_TREE", "GIT_PREFIX", "GIT_INDEX_FILE",
+	"GIT_OBJECT_DIRECTORY", "GIT_ALTERNATE_OBJECT_DIRECTORIES", "GIT_QUARANTINE_PATH", "GIT_GRAFT_FILE",
+	"GIT_SHALLOW_FILE",
+}
+
+func namesRepository(variable string) bool {
+	name, _, _ := strings.Cut(variable, "=")
+	return slices.Contains(repositoryVariables, name)
+}
+
+// call describes how to run Git. Only its folder and its own variables determine the repository.
 type call struct {
 	dir   string
 	env   []string // in addition to this process's variables
@@ -29,7 +41,7 @@ type call struct {
 
 // run returns the output of a command without its last line end.
 func (c call) run(ctx context.Context, args ...string) (string, error) {
-	env := slices.Concat(os.Environ(), c.env)
+	env := slices.Concat(slices.DeleteFunc(os.Environ(), namesRepository), c.env)
 	if c.index != "" {
 		args, env = slices.Concat(ownIndexSettings, args), append(env, "GIT_INDEX_FILE="+c.index)
 	}

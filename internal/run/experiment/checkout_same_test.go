@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -131,4 +132,27 @@ func TestBothSidesHaveTheIgnoredFilesOfASubmodule(t *testing.T) {
 	require.NoError(t, err)
 	require.True(t, same)
 	require.Contains(t, r.said.String(), "both sides get the same deploy/pages/library/built")
+}
+
+func TestAHookOfALinkedWorktreeComparesTheProjectsOwnFolder(t *testing.T) {
+	const project = "services: {web: {image: a, volumes: ['./conf:/conf:ro']}}"
+	r := newRepository(t, files{
+		"compose.yaml": project, "conf/a": "root", "deploy/compose.yaml": project, "deploy/conf/a": "shop",
+	})
+	linked := filepath.Join(t.TempDir(), "linked")
+	r.Git("worktree", "add", "--quiet", linked, "-b", "feature")
+	r.Root = linked
+
+	repository := strings.TrimSpace(r.Git("rev-parse", "--absolute-git-dir"))
+	t.Setenv("GIT_DIR", repository)
+	t.Setenv("GIT_INDEX_FILE", filepath.Join(repository, "index"))
+
+	_, same, err := r.checkOut()
+	require.NoError(t, err)
+	require.True(t, same)
+
+	r.Write("deploy/conf/a", "changed")
+	_, same, err = r.checkOut()
+	require.NoError(t, err)
+	require.False(t, same)
 }
