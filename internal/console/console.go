@@ -40,6 +40,7 @@ type Console struct {
 
 	failure  atomic.Pointer[error] // see FailAtEnd
 	waits    waits
+	silence  output.Silence
 	asked    sync.Once // for the background
 	dark     bool
 	lines    *bufio.Reader          // of Stdin; nil until a line is read
@@ -74,6 +75,13 @@ func (c *Console) Muted() *Console {
 	muted := New(nil, c.Stdout, io.Discard)
 	muted.Page = c.Page
 	return muted
+}
+
+// Nested returns a console for work whose progress another console shows. w should be an output.Status.
+func Nested(w io.Writer) *Console {
+	c := New(nil, w, w)
+	c.silence.Allowed = true
+	return c
 }
 
 // Warn prints warnings to stderr.
@@ -146,17 +154,30 @@ func (c *Console) Progress() *output.Progress {
 	}
 	return output.NewProgress(w, output.Terminal{
 		Live: live && os.Getenv("TERM") != "dumb", Color: c.Color(c.Stderr), ASCII: c.ASCII(),
-		Width: func() int { return c.Width(c.Stderr) },
+		Width: func() int { return c.Width(c.Stderr) }, Silence: &c.silence,
 	})
+}
+
+// Working shows what the command is doing until done is called, and leaves no line behind. Print nothing else in the
+// meantime. done may be called more than once.
+func (c *Console) Working(label, text string) (done func()) {
+	progress := c.Progress()
+	progress.Update(label, label, output.Working, text)
+	return func() {
+		progress.Drop(label)
+		progress.Close()
+	}
 }
 
 // Say prints a message for the user to stderr.
 func (c *Console) Say(format string, args ...any) {
+	c.silence.Break()
 	_, _ = io.WriteString(c.Stderr, output.Tame(fmt.Sprintf(format+"\n", args...)))
 }
 
 // Tell prints a line of the command's result to stdout.
 func (c *Console) Tell(format string, args ...any) {
+	c.silence.Break()
 	_, _ = io.WriteString(c.Stdout, output.Tame(fmt.Sprintf(format+"\n", args...)))
 }
 

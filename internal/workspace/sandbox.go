@@ -22,7 +22,7 @@ func (ws *Workspace) InSandbox(ctx context.Context, use func(*Workspace) error) 
 	}
 	ws.removeAbandonedCopies(ctx)
 
-	done := ws.Waiting(checkingFolders)
+	done := ws.Working("waiting for", checkingFolders)
 	owner, err := copies.Own(ctx, client)
 	done()
 	if err != nil {

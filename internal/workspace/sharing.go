@@ -34,7 +34,7 @@ func (ws *Workspace) checkMounts(ctx context.Context, box sandbox.Sandbox, proje
 		return nil
 	}
 
-	defer ws.Waiting(checkingFolders)()
+	defer ws.Working("waiting for", checkingFolders)()
 
 	var warnings []string
 	check := func(p sharing.Probe) { warnings, err = mounts.Check(ctx, p) }

@@ -26,9 +26,10 @@ const (
 // redrawInterval is the time between two updates of the live display.
 const redrawInterval = 100 * time.Millisecond
 
-// Without a live display, up to maxReminders running items are printed if a whole reminderInterval has had no output.
+// Without a live display, up to maxReminders running items are printed once there has been no output for maxSilence.
 const (
-	reminderInterval = 20 * time.Second
+	maxSilence       = 8 * time.Second
+	reminderInterval = 250 * time.Millisecond // between two looks at the silence
 	maxReminders     = 5
 )
 
@@ -38,6 +39,8 @@ type Terminal struct {
 	Color bool       // colours and bold text
 	ASCII bool       // only ASCII characters
 	Width func() int // number of columns; nil means 80
+
+	Silence *Silence // nil if nothing else prints to the terminal
 }
 
 // Status is a writer that shows what is running now in its own way, such as the dashboard.
@@ -56,7 +59,6 @@ type Progress struct {
 	index map[string]*item
 	drawn int // number of lines in the last live frame
 	tick  int
-	spoke bool // a line was printed since the last reminder was due
 
 	stop chan struct{}
 	done chan struct{}
@@ -79,6 +81,9 @@ func NewProgress(w io.Writer, term Terminal) *Progress {
 	}
 	if p.term.Width == nil {
 		p.term.Width = func() int { return 80 }
+	}
+	if p.term.Silence == nil {
+		p.term.Silence = &Silence{}
 	}
 	go p.run()
 	return p
@@ -125,8 +130,7 @@ func (p *Progress) remindUntilClosed() {
 func (p *Progress) remind() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.spoke {
-		p.spoke = false
+	if p.term.Silence.Allowed || p.term.Silence.length() < maxSilence {
 		return
 	}
 	running := slices.DeleteFunc(slices.Clone(p.items), func(it *item) bool { return it.state != Working })
@@ -137,6 +141,7 @@ func (p *Progress) remind() {
 		} else {
 			fmt.Fprintln(p.w, "   "+text)
 		}
+		p.term.Silence.Break()
 	}
 }
 
@@ -170,7 +175,7 @@ func (p *Progress) Update(key, label string, state State, text string) {
 	it.took = p.now().Sub(it.since)
 	if !p.term.Live && !ended {
 		fmt.Fprintln(p.w, p.line(it))
-		p.spoke = true
+		p.term.Silence.Break()
 	}
 }
 
@@ -180,7 +185,7 @@ func (p *Progress) Say(text string) {
 	defer p.mu.Unlock()
 	if !p.term.Live {
 		_, _ = fmt.Fprintln(p.w, "   "+Plain(text))
-		p.spoke = true
+		p.term.Silence.Break()
 	}
 }
 

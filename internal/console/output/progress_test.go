@@ -36,7 +36,7 @@ func (l *timedLines) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-func TestWithoutATerminalLongWorkIsNeverSilentForAMinute(t *testing.T) {
+func TestWithoutATerminalLongWorkIsNeverSilentForTenSeconds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var out timedLines
 		p := NewProgress(&out, Terminal{ASCII: true})
@@ -47,10 +47,24 @@ func TestWithoutATerminalLongWorkIsNeverSilentForAMinute(t *testing.T) {
 		time.Sleep(5 * time.Minute)
 		p.Close()
 		for i := 1; i < len(out.times); i++ {
-			require.Less(t, out.times[i].Sub(out.times[i-1]), time.Minute)
+			require.Less(t, out.times[i].Sub(out.times[i-1]), 10*time.Second)
 		}
-		require.Equal(t, "   image redis  build apt-get install (40 s so far)\n", out.lines[1])
+		require.Equal(t, "   image redis  build apt-get install (8 s so far)\n", out.lines[1])
 		require.Contains(t, out.lines[len(out.lines)-1], "built", "nothing is said about finished work")
+	})
+}
+
+func TestShortWaitsInARowAreOneSilence(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var out timedLines
+		term := Terminal{Silence: &Silence{}}
+		for _, label := range []string{"first", "second", "third"} {
+			p := NewProgress(&out, term)
+			p.Update("", label, Working, "waiting")
+			time.Sleep(5 * time.Second)
+			p.Close()
+		}
+		require.Equal(t, []string{"   second  waiting (3 s so far)\n"}, out.lines)
 	})
 }
 
