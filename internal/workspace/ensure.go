@@ -91,6 +91,9 @@ type Ensured struct {
 	Notes  []string         // what became of its faults; Ensure has printed them
 	Kept   bool             // it is a user's own project, whose nodes were not updated to its files
 
+	// Building is how long it has taken to build and pull images.
+	Building time.Duration
+
 	ws      *Workspace
 	started bool // it had no containers before
 	reached bool // it existed before, and the request was not refused
@@ -223,9 +226,11 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 	if r.Quiet {
 		steps.Step = func(lifecycle.Progress) { progress.Update(e.Lab.Name, e.Lab.Name, output.Working, "restoring the lab") }
 	}
-	if show := steps.Image; r.OnImage != nil {
-		steps.Image = func(p engine.ImageProgress) {
-			show(p)
+	showImage, began := steps.Image, time.Now()
+	steps.Image = func(p engine.ImageProgress) {
+		e.Building = time.Since(began)
+		showImage(p)
+		if r.OnImage != nil {
 			r.OnImage(p)
 		}
 	}
@@ -330,6 +335,12 @@ func (e *Ensured) SayReplacedCopy() {
 		e.ws.Say("note: %s now runs the original files instead of those in %s; "+
 			"to go back: `ddsctl lab apply %s --name %[1]s`", was.Name, was.Source, quote.Path(was.Source))
 	}
+}
+
+// Discard kills and removes a private copy with all its data. It keeps the images, so that the next Ensure starts the
+// copy afresh without a build.
+func (e *Ensured) Discard(ctx context.Context) error {
+	return copies.Discard(ctx, e.ws.client, e.ws.Sandbox, e.Lab.Name)
 }
 
 // cleanupTimeout limits how long Cleanup takes.

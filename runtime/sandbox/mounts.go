@@ -141,6 +141,9 @@ func (s Sandbox) CopyMounts(ctx context.Context, project *types.Project, asRoot 
 	return unreadable, nil
 }
 
+// MountFolders returns the folders that CopyMounts fills. Once they are removed, it copies the originals again.
+func (s Sandbox) MountFolders() []string { return []string{s.Path(copiedFolder), s.Path(mountsFolder)} }
+
 // needsRoot reports whether a path is a folder with files of another user, which only root can copy as they are.
 func needsRoot(folder string) (found bool) {
 	if info, err := os.Stat(folder); err != nil || !info.IsDir() || os.Getuid() == 0 {

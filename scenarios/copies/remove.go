@@ -9,6 +9,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ddsctl/ddsctl/labs/origin"
 	"github.com/ddsctl/ddsctl/lib/hint"
@@ -65,7 +66,28 @@ func (g Group) Remove(ctx context.Context, e Engine, show launch.Show) (err erro
 		return removalError(g.Sandbox, err)
 	}
 
-	return removeFolder(ctx, e, g.Sandbox)
+	return removeFolder(ctx, e, g.Sandbox.Path())
+}
+
+// Discard kills and removes the only copy of a sandbox, with its volumes and what it has written to mounted files. Its
+// images stay.
+func Discard(ctx context.Context, e Engine, box sandbox.Sandbox, name string) error {
+	if !box.IsValid() || !box.Has(name) {
+		return fmt.Errorf("%s is not a private copy", name)
+	}
+
+	launcher := launch.New(e, launch.Options{Address: e.Address()})
+	options := lifecycle.DownOptions{Private: true, Grace: new(time.Duration(0))}
+	if _, err := launcher.Down(ctx, name, options, launch.Show{}); err != nil {
+		return removalError(box, err)
+	}
+
+	for _, dir := range box.MountFolders() {
+		if err := removeFolder(ctx, e, dir); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func removalError(box sandbox.Sandbox, err error) error {
@@ -74,8 +96,7 @@ func removalError(box sandbox.Sandbox, err error) error {
 }
 
 // removeFolder needs a container for the files that containers have written as other users.
-func removeFolder(ctx context.Context, e Engine, box sandbox.Sandbox) error {
-	dir := box.Path()
+func removeFolder(ctx context.Context, e Engine, dir string) error {
 	err := os.RemoveAll(dir)
 	if errors.Is(err, fs.ErrPermission) {
 		const target = "/sandbox"

@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -26,6 +27,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
 	"github.com/ddsctl/ddsctl/scenarios/judge/invariant"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
+	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 )
 
 // Lab is the part of a lab that is needed. *live.Lab implements it for running labs, and *simulate.Lab for simulated ones,
@@ -283,6 +285,15 @@ type explorer struct {
 	current      Trial
 }
 
+// whyFailing returns what is known about the requests that fail at rest, and where to look further.
+func whyFailing(seen []telemetry.Snapshot) string {
+	const next = "`ddsctl dash` shows which link is slow or fails, and `ddsctl lab logs` why"
+	if kinds := period.ErrorKinds(seen); len(kinds) > 0 {
+		return "they fail with " + strings.Join(kinds, ", ") + "; " + next
+	}
+	return next
+}
+
 // rest measures the healthy lab.
 func (e *explorer) rest(ctx context.Context) error {
 	from := e.watcher.Now()
@@ -311,7 +322,7 @@ func (e *explorer) rest(ctx context.Context) error {
 			failed := numfmt.Percent(f.FailedShare())
 			return hint.Wrap(
 				fmt.Errorf("%w: %s of the requests of %s fail without any fault", ErrUnfit, failed, f.Workload),
-				"`ddsctl lab status` and `ddsctl lab logs` show why")
+				"%s", whyFailing(e.usual))
 		}
 	}
 	e.use, e.periodic = used(e.usual), map[string]bool{}

@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -309,6 +310,7 @@ func TestAFailingLabCannotBeExplored(t *testing.T) {
 		_, err := Run(t.Context(), lab, nil, Options{})
 		require.ErrorIs(t, err, ErrUnfit)
 		require.ErrorContains(t, err, "30 % of the requests of visitors fail without any fault")
+		require.Contains(t, hint.Of(err), "they fail with refused")
 	})
 }
 

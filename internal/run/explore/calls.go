@@ -50,6 +50,39 @@ func (o *Options) checkCalls() error {
 // recreation replaces a lab with a new one.
 type recreation func(ctx context.Context) (*live.Lab, error)
 
+// sweepDisplay shows the progress of a sweep between its other output.
+type sweepDisplay struct {
+	con  *console.Console
+	open *output.Progress // nil while other output is printed
+}
+
+// preparationKey is the item of the display that is not a try.
+const preparationKey = ""
+
+// prepare shows what the sweep does outside of its tries.
+func (d *sweepDisplay) prepare(text string) {
+	if d.open == nil {
+		d.open = d.con.Progress()
+	}
+	d.open.Update(preparationKey, "preparing", output.Working, text)
+}
+
+// progress returns the display for the tries.
+func (d *sweepDisplay) progress() *output.Progress {
+	if d.open == nil {
+		d.open = d.con.Progress()
+	}
+	d.open.Drop(preparationKey)
+	return d.open
+}
+
+func (d *sweepDisplay) close() {
+	if d.open != nil {
+		d.progress().Close()
+		d.open = nil
+	}
+}
+
 // sweepCalls breaks one call at a time, and prints and saves the result. recreate may be nil.
 func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.Lab, recreate recreation) error {
 	if err := o.checkPage(lab.Definition); err != nil {
@@ -61,25 +94,26 @@ func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.
 		return err
 	}
 	con.Say("%s: its traffic is paused, so that each action runs alone", lab.Project)
-	var progress *output.Progress // only between other output
-	closeProgress := func() {
-		if progress != nil {
-			progress.Close()
-			progress = nil
-		}
-	}
+	shown := &sweepDisplay{con: con}
+	shown.prepare("watching the lab at rest")
+	budget := o.budgetLeft()
 	var planned calls.Result
 	options := calls.Options{
-		Actions: calls.ActionsOf(o.traffic), Invariants: o.Invariants, Recovery: o.Recovery, Budget: o.Budget,
+		Actions: calls.ActionsOf(o.traffic), Invariants: o.Invariants, Recovery: o.Recovery, Budget: budget,
 		Hold: max(o.Hold, time.Millisecond), Others: others, Spares: calls.Sparing(o.Skip),
 		Earlier: o.earlierSweep,
 		Restarting: func(services []string) {
 			const text = "restarting %s, to reset connections and in-memory caches (--skip 'kill-*' leaves that out)"
+			shown.close()
 			con.Say(text, strings.Join(services, ", "))
+			shown.prepare("restarting services")
 		},
+		Recording: func(a calls.Action) { shown.prepare("recording the calls of " + a.Name) },
 		Planned: func(sofar calls.Result, tries []calls.Try) {
 			planned = sofar
-			tellPlan(con, sofar, tries, o.Budget, recreate != nil)
+			shown.close()
+			tellPlan(con, sofar, tries, budget, recreate != nil)
+			tellTimeLeft(con, sofar, len(tries), o.Budget, o.budgetLeft())
 			if o.Compare != "" && len(tries) > 0 {
 				con.Say("the faults of %s come first, and are all tried even if that exceeds the --budget", o.Compare)
 			}
@@ -92,21 +126,19 @@ func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.
 			return tries, nil
 		},
 		Progress: func(outcome calls.Outcome, index, total int) {
-			if progress == nil {
-				progress = con.Progress()
-			}
-			showTry(progress, planned.Label(outcome.Try), outcome, index, total)
+			showTry(shown.progress(), planned.Label(outcome.Try), outcome, index, total)
 		},
 	}
 	if recreate != nil {
 		options.Recreate = func(ctx context.Context) (calls.Lab, error) {
-			closeProgress()
+			shown.close()
 			con.Say("recreating %s, because a fault has left it broken", lab.Project)
 			again, err := recreate(ctx)
 			if err != nil {
 				return nil, err
 			}
 			lab = again
+			shown.prepare("watching the new lab")
 			lab.SetInterval(sweepInterval)
 			_, err = o.startTarget(ctx, lab)
 			return lab, err
@@ -114,7 +146,7 @@ func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.
 	}
 	lab.SetInterval(sweepInterval)
 	result, err := calls.Run(ctx, lab, options)
-	closeProgress()
+	shown.close()
 	result.Project = o.sandbox.Original(result.Project)
 	result.Refused = o.refused()
 	if o.stays {

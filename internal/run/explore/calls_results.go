@@ -61,6 +61,18 @@ func tellPlan(con *console.Console, sofar calls.Result, tries []calls.Try, budge
 	}
 }
 
+// tellTimeLeft says how many tries fit into what the preparation has left of the budget, unless all of them do.
+func tellTimeLeft(con *console.Console, sofar calls.Result, tries int, budget, left time.Duration) {
+	needed := sofar.Estimate - sofar.Seconds
+	if budget == 0 || needed <= left.Seconds() {
+		return
+	}
+
+	fit := int(float64(tries) * left.Seconds() / needed)
+	con.Say("the preparation has taken %v of the --budget of %v, which leaves time for about %s",
+		(budget - left).Round(time.Second), budget, plural.Count(fit, "fault"))
+}
+
 // lengthText says how long a whole sweep would take, and what a smaller budget means.
 func lengthText(whole, budget time.Duration) string {
 	const step = 10 * time.Second

@@ -68,6 +68,8 @@ type Options struct {
 	noTraffic error
 	// earlierSweep is the result in Compare, for Calls, or nil.
 	earlierSweep *calls.Result
+	// began is when the Budget began to run, without the time for builds. It is zero for a model.
+	began time.Time
 }
 
 // Run tries one fault after another on the lab that ref names, and prints its weak points.
@@ -106,6 +108,7 @@ func Run(ctx context.Context, ws *workspace.Workspace, o Options, ref string) (e
 	if o.Model != "" {
 		return exit.Usagef("--model is for a simulation: add --simulated")
 	}
+	o.began = time.Now()
 	request := workspace.Request{Ref: ref, Source: o.Source, IfRunning: workspace.Reuse, DryRun: o.DryRun}
 	kind := workspace.KeptIf(o.Keep)
 	return ws.ForTest(ctx, request, kind, func(ws *workspace.Workspace, request workspace.Request) error {
@@ -133,7 +136,10 @@ func exploreLab(
 	case up.Files != nil:
 		up.SayUp()
 	}
+	o.began = o.began.Add(up.Building)
+	done := ws.Working(up.Lab.Name, "connecting")
 	lab, err := ws.OpenLive(ctx, up.Lab)
+	done()
 	if err != nil {
 		return err
 	}
@@ -165,6 +171,14 @@ func exploreLab(
 		lab = cmp.Or(again, lab)
 		return again, err
 	})
+}
+
+// budgetLeft returns what the preparation so far has left of the Budget. Only a Budget without a limit gives 0.
+func (o Options) budgetLeft() time.Duration {
+	if o.Budget == 0 || o.began.IsZero() {
+		return o.Budget
+	}
+	return max(o.Budget-time.Since(o.began), time.Nanosecond)
 }
 
 // refused returns the connections to the outside that the lab has been refused so far.
@@ -237,7 +251,9 @@ func tryFaults(
 	if o.noTraffic != nil {
 		trafficTimeout = 0
 	}
+	done := con.Working("without faults", "waiting for traffic")
 	seen, err := explore.Look(ctx, lab, trafficTimeout)
+	done()
 	if err != nil {
 		return o.refused().Explain(err)
 	}
@@ -250,6 +266,7 @@ func tryFaults(
 		return exit.AsUsage(err)
 	}
 	warnOfUnion(con, o.Only, explore.Kinds())
+	o.Budget = o.budgetLeft()
 	fit, usual := o.Fit(len(trials))
 	length := expectedLength(o.Options, fit, usual)
 	if o.DryRun {

@@ -91,6 +91,7 @@ func (s *sweeper) plan(ctx context.Context) ([]Try, error) {
 	}
 	var failures []string
 	for _, a := range s.options.Actions {
+		s.options.Recording(a)
 		r, err := s.record(ctx, a)
 		if err != nil {
 			return nil, err

@@ -60,6 +60,8 @@ type Options struct {
 	// Both may be nil.
 	Spares     func(service string) bool
 	Restarting func(services []string)
+	// Recording is called before the calls of each action are recorded. It may be nil.
+	Recording func(Action)
 	// Planned is called once with what is known before the first try, and Progress before and after each try. The
 	// verdict of an Outcome is "" before it. Both may be nil.
 	Planned  func(sofar Result, tries []Try)
@@ -87,6 +89,9 @@ func (o Options) withDefaults() Options {
 	}
 	if o.Restarting == nil {
 		o.Restarting = func([]string) {}
+	}
+	if o.Recording == nil {
+		o.Recording = func(Action) {}
 	}
 	if o.Planned == nil {
 		o.Planned = func(Result, []Try) {}
@@ -214,7 +219,8 @@ func Run(ctx context.Context, lab Lab, o Options) (r Result, err error) {
 	for _, i := range s.invariants {
 		s.result.Invariants = append(s.result.Invariants, i.Name)
 	}
-	s.result.Estimate = (time.Since(s.result.Start) + s.estimate(tries)).Seconds()
+	s.result.Seconds = time.Since(s.result.Start).Seconds()
+	s.result.Estimate = s.result.Seconds + s.estimate(tries).Seconds()
 	s.options.Planned(s.result, tries)
 	s.tryAll(ctx, tries)
 	s.result.Seconds = time.Since(s.result.Start).Seconds()
