@@ -263,6 +263,14 @@ INCIDENTS ?= all
 incidents-test: setup ##[unknown] play the cases of `ddsctl incident`: felt, hidden, distinct and mended (INCIDENTS=sharded-redis,42 for some)
 	DDSCTL_INCIDENTS="$(INCIDENTS)" $(PLAY) -run '^TestIncidents$$' -timeout 120m
 
+# For `make alarms-test`: the number of experiments.
+TIMES ?= 10
+
+.PHONY: alarms-test
+alarms-test: setup ##[40 min] count the false alarms of `experiment --should not-harm` for a comment, on an idle machine (TIMES=1 for less)
+	DDSCTL_ALARM_RUNS="$(TIMES)" \
+		go test ./internal/acceptance -vet=off -run '^TestACommentRaisesFewFalseAlarms$$' -count=1 -timeout 0 -v
+
 .PHONY: marks-test
 marks-test: setup ##[unknown] watch each lab for a minute without faults, and expect no mark (CH=2,3,4 for some chapters)
 	DDSCTL_MARKS_TEST=1 DDSCTL_CHAPTERS="$(CH)" \

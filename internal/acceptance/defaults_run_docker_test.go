@@ -82,7 +82,7 @@ func attend(t *testing.T, cmd *exec.Cmd, react func()) {
 		_ = cmd.Wait() // the caller reads the exit code
 	}()
 
-	limit := time.After(4 * time.Minute)
+	limit := time.After(10 * time.Minute)
 	for {
 		select {
 		case <-ended:

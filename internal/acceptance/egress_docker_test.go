@@ -179,7 +179,7 @@ experiments:
 
 	e.commit("app/call.py", e.read("app/call.py")+"# changed\n")
 	out, said, _ = e.try("experiment", e.dir, "--before", "HEAD~1", "-o", "markdown")
-	require.Contains(t, out, "db -> mail.test:"+mail.port()+" (tcp), 2 times", said)
+	require.Regexp(t, `db -> mail\.test:`+mail.port()+` \(tcp\), \d*[02468] times`, out, "once in each start: %s", said)
 	require.Zero(t, mail.calls.Load())
 
 	out, said, _ = e.try("scenario", "run", scenario, "--allow-host", "mail.test")

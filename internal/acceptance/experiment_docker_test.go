@@ -16,6 +16,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/rogpeppe/go-internal/txtar"
 	"github.com/stretchr/testify/require"
@@ -64,6 +65,12 @@ func engineerWith(t *testing.T, name, project string) engineer {
 	return e
 }
 
+// try leaves time for all rounds of an experiment.
+func (e engineer) try(args ...string) (stdout, stderr string, code int) {
+	e.t.Helper()
+	return e.tryWithin(15*time.Minute, args...)
+}
+
 func (e engineer) git(args ...string) {
 	identity := []string{"-C", e.dir, "-c", "user.name=Ada", "-c", "user.email=ada@ddsctl.invalid"}
 	said, err := exec.CommandContext(e.t.Context(), "git", append(identity, args...)...).CombinedOutput()
@@ -81,6 +88,15 @@ func (e engineer) commit(file, text string) {
 	require.NoError(e.t, os.Chmod(filepath.Join(e.dir, file), 0o644))
 	e.git("add", ".")
 	e.git("commit", "--quiet", "--message=Change "+file)
+}
+
+// commitChanged replaces the project's files with those in its folder changed.
+func (e engineer) commitChanged() {
+	changed, err := os.ReadDir(filepath.Join(e.dir, "changed"))
+	require.NoError(e.t, err)
+	for _, file := range changed {
+		e.commit(file.Name(), e.read("changed/"+file.Name()))
+	}
 }
 
 func (e engineer) line(more ...string) []string {
@@ -173,7 +189,7 @@ func TestAChangeIsProvedOrQuestioned(t *testing.T) {
 		},
 		"reconnect": {
 			[]string{"--fault=reset web->db", target}, exit.Done,
-			[]string{`recovered after +not in 2\ds.* \d\.\ds`, `again, because it has not recovered`, `Better over`},
+			[]string{`recovered after +not in 2\ds.* \d\.\ds`, `no recovery`, `Better over`},
 		},
 		"dropped-write": {
 			[]string{"--fault=reset web->db"}, exit.Failed, []string{`POST /reviews`, `confirmed writes may be lost`},
@@ -186,11 +202,7 @@ func TestAChangeIsProvedOrQuestioned(t *testing.T) {
 	} {
 		t.Run(project, func(t *testing.T) {
 			e := engineerWith(t, project, "change-"+project)
-			changed, err := os.ReadDir(filepath.Join(e.dir, "changed"))
-			require.NoError(t, err)
-			for _, file := range changed {
-				e.commit(file.Name(), e.read("changed/"+file.Name()))
-			}
+			e.commitChanged()
 
 			said := e.compare(want.code, append([]string{"experiment", e.dir, "--before=base"}, want.flags...)...)
 			for _, pattern := range want.says {
@@ -234,7 +246,7 @@ func TestAnInterruptedExperimentLeavesTheProjectAsItWas(t *testing.T) {
 	require.NoError(t, cmd.Start())
 	lines, measuring := bufio.NewScanner(progress), false
 	for !measuring && lines.Scan() {
-		measuring = regexp.MustCompile(`no fault, working tree .* failed`).MatchString(lines.Text())
+		measuring = regexp.MustCompile(`round 1, working tree .* failed`).MatchString(lines.Text())
 	}
 	require.True(t, measuring, "the command has ended early")
 

@@ -41,6 +41,8 @@ type Order struct {
 	Trial Trial
 	// Left is that of the previous trial. If the lab still has that failure, it goes on without a break.
 	Left string
+	// AtRest is true if the lab has just been measured without a failure, so that the trial need not wait for it.
+	AtRest bool
 	// Commands replaces the trial's context for the commands among the steps. It can be nil. An interrupted command may
 	// go on in its node, so a trial that is skipped has to wait for it.
 	Commands context.Context
@@ -63,7 +65,7 @@ func Run(ctx context.Context, lab Lab, seen *observe.Buffer, o Order, report fun
 	}
 	report(r.trial)
 
-	err := r.measure(ctx, o.Left)
+	err := r.measure(ctx, o)
 	r.trial.Ended, r.trial.Seen = seen.Last().Time, seen.Since(time.Time{})
 	if err == nil {
 		r.trial.Result = Judge(r.Experiment, r.trial)
@@ -109,8 +111,8 @@ func (r *run) update(change func(*Trial)) {
 	r.report(r.trial)
 }
 
-func (r *run) measure(ctx context.Context, left string) error {
-	failure, err := r.prepare(ctx, left)
+func (r *run) measure(ctx context.Context, o Order) error {
+	failure, err := r.prepare(ctx, o)
 	if err != nil {
 		return err
 	}
@@ -221,8 +223,8 @@ func (r *run) readResponses(ctx context.Context) {
 }
 
 // prepare brings the lab into the state in which trials begin, and returns the steps that are still to do.
-func (r *run) prepare(ctx context.Context, left string) ([]format.Step, error) {
-	if r.goesOn(ctx, left) {
+func (r *run) prepare(ctx context.Context, o Order) ([]format.Step, error) {
+	if r.goesOn(ctx, o.Left) {
 		r.update(func(t *Trial) { t.Faults = idsOf(r.steps.Seen.Last().Faults) })
 		return nil, nil
 	}
@@ -235,6 +237,9 @@ func (r *run) prepare(ctx context.Context, left string) ([]format.Step, error) {
 	}
 	if err := r.carryOut(ctx, r.Needs); err != nil {
 		return nil, err
+	}
+	if o.AtRest && r.Needs == nil && !r.trial.Spared {
+		return r.Steps, nil
 	}
 
 	seen, calm := r.steps.Seen, observe.Steady(restLength, unrest)

@@ -23,8 +23,8 @@ It works on a private copy, so your running lab and your files stay as they are.
 Without a container engine, it prints the recorded table of a catalogue lab.
 
 With --before, it tests a change to a Compose project in Git. That revision is
-the control, and the working tree is the design. Both are built and started with
-new volumes, and go through at least five rounds of fault, healing and recovery.
+the control, and the working tree is the design. Both go through at least five
+rounds of start, fault and recovery, each with new containers and volumes.
 The figures are failed requests, the slowest responses, the time to recover and
 the invariants of lab.yaml. A gain only counts if it exceeds the spread between
 the rounds, and a change only passes once the rounds have ruled out harm.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/git"
@@ -40,6 +41,8 @@ func runChange(ctx context.Context, ws *workspace.Workspace, o Options, after *l
 			"or declare an experiment in lab.yaml")
 	}
 
+	done := ws.Working(o.Before, "asking Git")
+	defer done()
 	commit, err := git.Find(ctx, after.Source, o.Before)
 	if err != nil {
 		return nil, err
@@ -52,6 +55,7 @@ func runChange(ctx context.Context, ws *workspace.Workspace, o Options, after *l
 	if err != nil {
 		return nil, err
 	}
+	done()
 
 	for _, plan := range plans {
 		r, err := change{o, plan, commit, tree, after}.run(ctx, ws)
@@ -63,26 +67,39 @@ func runChange(ctx context.Context, ws *workspace.Workspace, o Options, after *l
 	return results, nil
 }
 
-// run gives each side a sandbox of its own.
+// run gives each side a sandbox of its own. The revision's files are outside the control's sandbox, like those of the
+// working tree, so that each start gets a new copy of the files that it can write.
 func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err error) {
-	err = ws.InSandbox(ctx, func(first *workspace.Workspace) error {
-		if err := first.Sandbox.Declare(origin.AllowedHosts(c.after)); err != nil {
-			return err
-		}
-		before, err := checkOut(ctx, first, c.Options, c.commit, c.after)
+	began := time.Now()
+	kept, err := newEvidence(c.after.Slug, c.Experiment.Name)
+	if err != nil {
+		return r, err
+	}
+
+	err = ws.InSandbox(ctx, func(outer *workspace.Workspace) error {
+		before, err := checkOut(ctx, outer, c.Options, c.commit, c.after)
 		if err != nil {
 			return err
 		}
-		if same, err := before.runsLike(ctx, c.after); err != nil || same {
-			r = c.undecided(c.sameProblem())
+		done := ws.Working(c.control(), "comparing its files")
+		same, err := before.runsLike(ctx, c.after)
+		done()
+		if err != nil || same {
+			r = c.sameResult()
 			return err
 		}
 
-		return ws.InSandbox(ctx, func(second *workspace.Workspace) (err error) {
-			control := &sideCopy{change: c, ws: first, ref: before.ref, label: c.control()}
-			own := &sideCopy{change: c, ws: second, ref: c.Ref, label: workingTree}
-			r, err = c.compare(ctx, newSeries(c.Plan, ws.Progress, control, own))
-			r.refused = egress.Sum(control.refused(ctx), own.refused(ctx))
+		return ws.InSandbox(ctx, func(inner *workspace.Workspace) (err error) {
+			if err := inner.Sandbox.Declare(origin.AllowedHosts(c.after)); err != nil {
+				return err
+			}
+			control, own := c.newSide(inner, before.ref, c.control()), c.newSide(outer, c.Ref, workingTree)
+			control.checkout, own.checkout = outer.Sandbox, outer.Sandbox
+			defer control.ws.Close()
+			defer own.ws.Close()
+
+			r, err = c.compare(ctx, newSeries(c.Plan, ws.Console, kept, began, control, own))
+			r.refused = egress.Sum(control.refused, own.refused)
 			return r.refused.Explain(err)
 		})
 	})
@@ -91,10 +108,16 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 
 func (c change) compare(ctx context.Context, s *series) (result, error) {
 	problem, err := s.play(ctx)
-	if err != nil || problem != "" {
-		return c.undecided(problem), err
+	if err != nil {
+		return c.undecided(""), err
 	}
-	return c.resultOf(s.verdict, s.sides[0], s.sides[1]), nil
+
+	r := c.undecided(problem)
+	if problem == "" {
+		r = c.resultOf(s.verdict, s.sides[0], s.sides[1])
+	}
+	r.evidence = s.evidence.sentence(s.verdict.Deciding)
+	return r, nil
 }
 
 // openSide refuses a project whose copy would not be separate from the user's own things. That comes before the
@@ -109,10 +132,21 @@ func openSide(ctx context.Context, source workspace.Source, ref, name string) (*
 	return source.Open(ctx, ref)
 }
 
-func (c change) sameProblem() string {
-	return fmt.Sprintf("There is nothing to compare: %s and the working tree would run the same thing. They have the "+
-		"same Compose settings, mounted files and build contexts. If you have committed the change, name an "+
-		"earlier revision, such as HEAD~1. A service without \"build\" runs the same image on both sides.", c.control())
+// sameResult is the result for two sides that would run the same thing. Such a change does no harm. If there is no
+// change at all, the user has named the wrong revision.
+func (c change) sameResult() result {
+	const sameness = "%s and the working tree would run the same thing. They have the same Compose settings, " +
+		"mounted files and build contexts. %sA service without \"build\" runs the same image on both sides."
+
+	isSameCommit := c.tree.Clean && c.tree.Commit == c.commit.Commit
+	if c.Plan.Should == rounds.NotHarm && !isSameCommit {
+		r := c.undecided("No harm: " + fmt.Sprintf(sameness, c.control(), ""))
+		r.passesUnplayed = true
+		return r
+	}
+
+	const advice = "If you have committed the change, name an earlier revision, such as HEAD~1. "
+	return c.undecided("There is nothing to compare: " + fmt.Sprintf(sameness, c.control(), advice))
 }
 
 func (c change) control() string { return c.Experiment.Designs[0].Label }

@@ -3,189 +3,259 @@ package experiment
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
 
-// timeBudget is the time from the first measurement in which further rounds must end. It leaves a minute of eight for
-// starting and removing the copies. The first rounds.Min rounds are played in any case.
-const timeBudget = 7 * time.Minute
+// timeLimit is the time in which the rounds of an experiment must end. It includes everything before them, except for
+// building images. The first rounds.Min rounds are played in any case.
+const timeLimit = 8 * time.Minute
 
 const busyProblem = "Could not tell: " + hostload.Mark + ", so the figures would not be those of the project. " +
 	"Stop other work, or use a larger machine."
 
-// contender is the running copy of one side.
+// contender is one side. In each round, its methods from start to finish are called in their order, and finish also
+// after a failure. tell gets a few words on what is going on.
 type contender interface {
 	name() string
-	start(ctx context.Context) error
+	// start starts a new copy, and waits until it serves requests. If it does not, the round has a Problem. Its files
+	// in the round's evidence begin with prefix.
+	start(ctx context.Context, prefix string, tell func(string)) (rounds.Round, error)
 	measureHealthy(ctx context.Context, tell func(string)) (rounds.Round, error)
-	playRound(ctx context.Context, side rounds.Side, isNew bool, tell func(string)) (rounds.Round, error)
-	explain(ctx context.Context, healthy rounds.Round) string
+	playFault(ctx context.Context, healthy rounds.Round, tell func(string)) (rounds.Round, error)
+	// finish keeps the evidence of the round, and removes the copy.
+	finish(ctx context.Context, r rounds.Round, tell func(string)) error
+
+	// messages returns what the side has to say since the last call.
+	messages() string
+	// building returns how long the first start has spent on images.
+	building() time.Duration
 }
 
-// series plays rounds until there is a verdict. Both sides play each round at the same time, so that whatever else the
+// series plays rounds until there is a verdict. Each round has new copies of both sides, so that nothing that a start
+// decides repeats in the next one. Both sides play each part of a round at the same time, so that whatever else the
 // machine does affects them alike. The control comes first in each pair.
 type series struct {
 	rounds.Plan
 
-	progress func() *output.Progress
+	con      *console.Console
+	evidence *evidence
+	began    time.Time
 	copies   [2]contender
 
 	sides     [2]rounds.Side
-	broken    [2]bool // the side has not recovered from the last round
-	disturbed int     // the number of rounds that did not count
+	disturbed int // the number of rounds that did not count
 	verdict   rounds.Verdict
 }
 
-func newSeries(plan rounds.Plan, progress func() *output.Progress, control, own contender) *series {
+func newSeries(p rounds.Plan, con *console.Console, kept *evidence, began time.Time, control, own contender) *series {
 	return &series{
-		Plan: plan, progress: progress, copies: [2]contender{control, own},
+		Plan: p, con: con, evidence: kept, began: began, copies: [2]contender{control, own},
 		sides: [2]rounds.Side{{Label: control.name()}, {Label: own.name()}},
 	}
 }
 
 // play returns why there is no verdict, or "".
 func (s *series) play(ctx context.Context) (problem string, err error) {
-	for _, c := range s.copies {
-		if err := c.start(ctx); err != nil {
-			return "", err
-		}
-	}
-
-	deadline := time.Now().Add(timeBudget)
-	if problem, err := s.measureHealthy(ctx); err != nil || problem != "" {
-		return problem, err
-	}
+	s.con.Say("each round starts new copies of %s and the %s", s.sides[0].Label, s.sides[1].Label)
 
 	var longest time.Duration
-	hasTime := func() bool { return s.verdict.Rounds < rounds.Min || time.Until(deadline) > longest }
-	for !s.verdict.IsFinal && hasTime() {
-		began := time.Now()
+	for isFirst := true; !s.verdict.IsFinal; isFirst = false {
+		if s.verdict.Rounds >= rounds.Min && s.timeLeft() < longest {
+			s.con.Say("there is no time for another round within the limit of %v", timeLimit)
+			break
+		}
+
+		began, counted := time.Now(), s.verdict.Rounds
 		if problem, err := s.playRound(ctx); err != nil || problem != "" {
 			return problem, err
 		}
-		longest = max(longest, time.Since(began))
+
+		took := time.Since(began)
+		if isFirst {
+			took -= s.building()
+		}
+		if counted == 0 && s.verdict.Rounds == 1 {
+			s.tellLength(took)
+		}
+		longest = max(longest, took)
 	}
 	return "", nil
 }
 
-// measureHealthy measures both sides without the fault. It does so again if the machine was busy, or if the change
-// seems to do harm, because one stall must not decide the verdict.
-func (s *series) measureHealthy(ctx context.Context) (problem string, err error) {
-	for try := range hostload.Tries {
-		title := "no fault"
-		if try > 0 {
-			title = fmt.Sprintf("no fault, try %d", try+1)
-		}
-		both, err := s.onBoth(ctx, title, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
-			return s.copies[i].measureHealthy(ctx, tell)
-		})
-		if err != nil {
-			return "", err
-		}
+func (s *series) building() time.Duration { return max(s.copies[0].building(), s.copies[1].building()) }
 
-		problem = ""
-		for i, r := range both {
-			s.sides[i].Healthy = r
-			switch why := r.Problem(); {
-			case why == hostload.Mark, why == "" && rounds.Overloaded(both[0], both[1]):
-				problem = busyProblem
-			case why != "":
-				return s.copies[i].explain(ctx, r), nil
-			}
-		}
-		if problem == "" && !s.HarmsHealthy(both[0], both[1]) {
-			break
-		}
+func (s *series) timeLeft() time.Duration { return timeLimit - time.Since(s.began) + s.building() }
+
+// tellLength says how long the remaining rounds will take.
+func (s *series) tellLength(round time.Duration) {
+	round = max(round.Round(time.Second), time.Second)
+	needed := rounds.Min - s.verdict.Rounds
+	most := min(max(int(s.timeLeft()/round), needed), rounds.Max-s.verdict.Rounds)
+
+	text := fmt.Sprintf("a round takes %v, so the verdict needs about %v more", round, time.Duration(needed)*round)
+	if most > needed {
+		text += fmt.Sprintf(", or up to %v if it is close", time.Duration(most)*round)
 	}
-	return problem, nil
+	s.con.Say("%s", text)
+}
+
+// outcome is what a round has come to.
+type outcome struct {
+	both [2]rounds.Round
+	// problem is why the round does not count, or "". isLasting is true if playing it again would hide that.
+	problem   string
+	isLasting bool
 }
 
 // playRound adds a round to both sides, unless something has disturbed one of them.
 func (s *series) playRound(ctx context.Context) (problem string, err error) {
-	for i, c := range s.copies {
-		if !s.broken[i] {
-			continue
-		}
-		if err := c.start(ctx); err != nil {
-			return "", err
-		}
-	}
-
-	title := fmt.Sprintf("round %d", s.verdict.Rounds+1)
-	both, err := s.onBoth(ctx, title, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
-		return s.copies[i].playRound(ctx, s.sides[i], s.broken[i], tell)
+	number := s.verdict.Rounds + 1
+	o, err := s.measure(ctx, number)
+	_, unfinished := s.onBoth(ctx, number, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
+		return rounds.Round{}, s.copies[i].finish(ctx, o.both[i], tell)
 	})
-	if err != nil {
+	s.tellMessages()
+	if ctx.Err() != nil {
+		return "", context.Cause(ctx)
+	}
+	if err := errors.Join(err, unfinished); err != nil {
 		return "", err
 	}
 
-	for i, r := range both {
-		s.broken[i] = r.Recovery.Broken != ""
-		switch why := r.Problem(); {
-		case why == hostload.Mark:
-			problem = cmp.Or(problem, busyProblem)
-		case why != "":
-			problem = fmt.Sprintf("Could not tell: under the fault, %s has no result: %s.", s.sides[i].Label, why)
-		}
+	s.tellOutcome(number, o)
+	if o.isLasting {
+		return o.problem, nil
 	}
-	if problem != "" {
+	if o.problem != "" {
 		s.disturbed++
-		if s.disturbed < hostload.Tries {
-			return "", nil
+		if err := s.evidence.setAside(number, s.disturbed); err != nil || s.disturbed < hostload.Tries {
+			return "", err
 		}
-		return problem, nil
+		return o.problem, nil
 	}
 
-	for i, r := range both {
-		r.Healthy = &s.sides[i].Healthy
-		r.Trial.Seen = nil // nothing reads them again, and they are large
+	for i, r := range o.both {
+		r.Trial.Seen, r.Healthy.Trial.Seen = nil, nil // nothing reads them again, and they are large
 		s.sides[i].Rounds = append(s.sides[i].Rounds, r)
 	}
 	s.verdict = s.Judge(s.sides[0], s.sides[1])
 	return "", nil
 }
 
-// onBoth measures both sides at once, and shows a line for each. An error of one side ends the other one, too.
-func (s *series) onBoth(ctx context.Context, title string,
-	measure func(ctx context.Context, side int, tell func(string)) (rounds.Round, error),
+// measure starts both sides, and measures them without and with the fault. It stops at the first part with a problem.
+func (s *series) measure(ctx context.Context, number int) (o outcome, err error) {
+	o.both, err = s.onBoth(ctx, number, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
+		return s.copies[i].start(ctx, s.evidence.prefix(number, i), tell)
+	})
+	s.tellMessages()
+	o.checkHealthy(s.sides)
+	if err != nil || o.problem != "" {
+		return o, err
+	}
+
+	o.both, err = s.onBoth(ctx, number, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
+		return s.copies[i].measureHealthy(ctx, func(text string) { tell("without the fault, " + text) })
+	})
+	o.checkHealthy(s.sides)
+	if o.problem == "" && rounds.Overloaded(o.both[0], o.both[1]) {
+		o.problem = busyProblem
+	}
+	if err != nil || o.problem != "" {
+		return o, err
+	}
+
+	healthy := o.both
+	o.both, err = s.onBoth(ctx, number, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
+		return s.copies[i].playFault(ctx, healthy[i], tell)
+	})
+	for i, r := range o.both {
+		switch why := r.Problem(); {
+		case why == hostload.Mark:
+			o.problem = cmp.Or(o.problem, busyProblem)
+		case why != "":
+			o.problem = fmt.Sprintf("Could not tell: under the fault, %s has no result: %s.", s.sides[i].Label, why)
+		}
+	}
+	return o, err
+}
+
+// checkHealthy notes the problem of a side that has had no fault yet. One start that does not work rules out a pass.
+func (o *outcome) checkHealthy(sides [2]rounds.Side) {
+	for i, r := range o.both {
+		switch why := r.Problem(); {
+		case why == hostload.Mark:
+			o.problem = busyProblem
+		case why != "":
+			o.problem, o.isLasting = explainUnhealthy(sides[i].Label, r), true
+			return
+		}
+	}
+}
+
+// onBoth plays a part of a round on both sides at once, and shows a line for each. An error of one side ends the other
+// one, too.
+func (s *series) onBoth(ctx context.Context, number int,
+	play func(ctx context.Context, side int, tell func(string)) (rounds.Round, error),
 ) (both [2]rounds.Round, err error) {
-	progress := s.progress()
+	progress := s.con.Progress()
 	defer progress.Close()
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 
-	show := func(side int, state output.State, text string) {
-		progress.Update(s.sides[side].Label, title+", "+s.sides[side].Label, state, text)
-	}
-	var measuring sync.WaitGroup
+	var playing sync.WaitGroup
 	for i := range both {
-		show(i, output.Working, "connecting")
-		measuring.Go(func() {
-			r, err := measure(ctx, i, func(text string) { show(i, output.Working, text) })
+		title := s.title(number, i)
+		tell := func(text string) { progress.Update(title, title, output.Working, text) }
+		tell("preparing")
+		defer progress.Drop(title)
+
+		playing.Go(func() {
+			r, err := play(ctx, i, tell)
 			if err != nil {
 				cancel(err)
 			}
 			both[i] = r
-			show(i, output.Working, "waiting for the other side")
+			tell("waiting for the other side")
 		})
 	}
-	measuring.Wait()
+	playing.Wait()
+	return both, context.Cause(ctx)
+}
 
-	for i, r := range both {
-		switch why := r.Problem(); {
-		case ctx.Err() != nil:
-			progress.Drop(s.sides[i].Label)
-		case why != "":
-			show(i, output.Failed, "no result: "+why)
-		default:
-			show(i, output.Done, s.Summary(r))
+func (s *series) title(number, side int) string {
+	return fmt.Sprintf("round %d, %s", number, s.sides[side].Label)
+}
+
+func (s *series) tellMessages() {
+	for _, c := range s.copies {
+		if text := c.messages(); text != "" {
+			s.con.Say("%s:\n%s", c.name(), text)
 		}
 	}
-	return both, context.Cause(ctx)
+}
+
+// tellOutcome prints a line for each side.
+func (s *series) tellOutcome(number int, o outcome) {
+	progress := s.con.Progress()
+	defer progress.Close()
+
+	for i, r := range o.both {
+		title := s.title(number, i)
+		switch why := r.Problem(); {
+		case why != "":
+			progress.Update(title, title, output.Failed, "no result: "+why)
+		case o.problem != "":
+			progress.Update(title, title, output.Skipped, "not counted")
+		default:
+			progress.Update(title, title, output.Done, s.Summary(r))
+		}
+	}
 }

@@ -35,10 +35,16 @@ func plansOf(o Options, lab *labs.Lab, control string) (plans []rounds.Plan, err
 		return nil, err
 	}
 
+	var invariants []format.Invariant
+	if lab.Format != nil {
+		invariants = lab.Format.Invariants
+	}
+
 	for _, e := range chosen {
 		e.Designs = []format.Candidate{{Label: control}, {Label: workingTree, Should: format.EffectHelp}}
 		plans = append(plans, rounds.Plan{
 			Experiment: e, Should: rounds.Goal(o.Should), OwnFigure: o.Faults == nil, Workloads: workloads,
+			Invariants: invariants,
 		})
 	}
 	return plans, nil

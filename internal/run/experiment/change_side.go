@@ -3,37 +3,75 @@ package experiment
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
+	"sync"
+	"time"
 
-	"github.com/ddsctl/ddsctl/internal/run/trials"
+	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/egress"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/sandbox"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
+	"github.com/ddsctl/ddsctl/scenarios/judge/period"
+	"github.com/ddsctl/ddsctl/scenarios/live"
 )
 
-// sideCopy is the private copy of the revision or of the working tree. Its sandbox removes it.
+// sideCopy starts a private copy of the revision or of the working tree for each round. Its sandbox removes what an
+// interruption leaves.
 type sideCopy struct {
 	change
 
-	ws         *workspace.Workspace
+	ws         *workspace.Workspace // prints to said, because both sides start at the same time
+	said       *sideOutput
 	ref, label string
-	up         *workspace.Ensured // nil until it has started
+	checkout   sandbox.Sandbox // has the files of the revision
 
-	isUp         bool
-	refusedSoFar egress.Refusals // of the copies that it has replaced
+	starts     int
+	firstBuild time.Duration
+	refused    egress.Refusals // of all finished rounds; those of a start that has failed are in its error instead
+
+	now runningCopy
 }
 
-func (s *sideCopy) name() string { return s.label }
+// runningCopy is the copy of the current round. Its pointers are nil until the start has got that far.
+type runningCopy struct {
+	prefix string // of its files in the evidence
+	up     *workspace.Ensured
+	lab    *live.Lab
+	seen   *observe.Buffer
+}
 
-// start starts the copy with empty volumes, also if it is running.
-func (s *sideCopy) start(ctx context.Context) (err error) {
+// newSide returns a side in the sandbox of a workspace. Close the side's own workspace afterwards.
+func (c change) newSide(inside *workspace.Workspace, ref, label string) *sideCopy {
+	said := &sideOutput{}
+	ws := workspace.New(inside.Config, console.Nested(said))
+	return &sideCopy{change: c, ws: ws, said: said, ref: ref, label: label}
+}
+
+func (s *sideCopy) name() string            { return s.label }
+func (s *sideCopy) building() time.Duration { return s.firstBuild }
+func (s *sideCopy) messages() string        { return s.said.take() }
+
+func (s *sideCopy) start(ctx context.Context, prefix string, tell func(string)) (r rounds.Round, err error) {
+	s.now = runningCopy{prefix: prefix}
+	if s.now.up, err = s.ensure(ctx, tell); err != nil {
+		return r, err
+	}
+	if s.now.lab, err = s.ws.OpenLive(ctx, s.now.up.Lab); err != nil {
+		return r, fmt.Errorf("connect to %s: %w", s.label, err)
+	}
+
+	s.now.seen = observe.Watch(context.WithoutCancel(ctx), s.now.lab, observe.Options{}) // finish closes it
+	return s.player(tell).Serve(ctx)
+}
+
+// ensure starts the copy's containers. It returns nil with an error.
+func (s *sideCopy) ensure(ctx context.Context, tell func(string)) (*workspace.Ensured, error) {
 	request := s.request(s.ref)
 	request.WorkloadInputs = s.after
 	request.Adjust = func(lab *labs.Lab) {
@@ -41,79 +79,122 @@ func (s *sideCopy) start(ctx context.Context) (err error) {
 		lab.Format.Workloads = s.Workloads
 	}
 
-	if s.up == nil {
-		s.ws.Say("starting a copy of %s", s.label)
+	tell("starting")
+	s.said.showWith(tell)
+	up, err := s.ws.Ensure(ctx, request)
+	s.said.showWith(nil)
+	if err != nil {
+		file := keepLog(ctx, s.ws, up, s.now.prefix+logSuffix, s.secretsOf(up).inText)
+		return nil, afterRemoval(s.checkout, fmt.Errorf("start %s: %w", s.label, err), file)
+	}
+
+	s.starts++
+	if s.starts == 1 {
+		s.firstBuild = up.Building
 	} else {
-		s.ws.Say("starting %s again, because it has not recovered", s.label)
-		s.refusedSoFar, s.isUp = s.refused(ctx), false
-		if err := s.up.Cleanup(ctx); err != nil {
-			return err
-		}
-		request.Quiet = true
+		s.said.take() // it repeats the first start
+		s.ws.Warn(up.Result.Warnings...)
 	}
-
-	if s.up, err = s.ws.Ensure(ctx, request); err != nil {
-		return notStarted(ctx, s.ws, s.up, s.label, err)
-	}
-	s.isUp = true
-	return nil
+	return up, nil
 }
 
-// refused returns the side's refused connections. Those of a start that has failed are in its error instead.
-func (s *sideCopy) refused(ctx context.Context) egress.Refusals {
-	if !s.isUp {
-		return s.refusedSoFar
-	}
-	return egress.Sum(s.refusedSoFar, s.ws.Refused(ctx, s.up.Lab.Name))
+// secretsOf returns the secrets of a copy's own files, and those of the working tree, whose workloads it gets.
+func (s *sideCopy) secretsOf(up *workspace.Ensured) secrets {
+	return secrets{up.Files.Secrets(), s.after.Secrets()}
 }
 
+func (s *sideCopy) player(tell func(string)) rounds.Player {
+	return rounds.Player{Plan: s.Plan, Label: s.label, Lab: s.now.lab, Seen: s.now.seen, Tell: tell}
+}
+
+// measureHealthy also finds a mistake in an invariant, in the first round. Only the working tree must have what its
+// invariants read.
 func (s *sideCopy) measureHealthy(ctx context.Context, tell func(string)) (rounds.Round, error) {
-	return s.withPlayer(ctx, tell, func(p rounds.Player) (rounds.Round, error) { return p.Healthy(ctx, s.label) })
-}
+	r, err := s.player(tell).Healthy(ctx)
+	if err != nil || r.Problem() != "" {
+		return r, err
+	}
 
-func (s *sideCopy) playRound(ctx context.Context, side rounds.Side, isNew bool, tell func(string)) (
-	rounds.Round, error,
-) {
-	return s.withPlayer(ctx, tell, func(p rounds.Player) (rounds.Round, error) { return p.Play(ctx, side, isNew) })
-}
-
-func (s *sideCopy) withPlayer(ctx context.Context, tell func(string), play func(rounds.Player) (rounds.Round, error)) (
-	r rounds.Round, err error,
-) {
-	bench := trials.On(trials.Connect(s.ws), s.up.Lab.Name, nil)
-	err = bench(ctx, func(subject trials.Subject) (err error) {
-		seen := observe.Watch(ctx, subject.Source, observe.Options{})
-		defer seen.Close()
-		r, err = play(rounds.Player{Plan: s.Plan, Lab: subject.Lab, Seen: seen, Tell: tell})
-		return err
-	})
+	if s.starts == 1 && s.label == workingTree {
+		err = s.player(tell).RequireInvariants(ctx)
+	}
 	return r, err
 }
 
-// explain describes why the copy has not been measured without the fault.
-func (s *sideCopy) explain(ctx context.Context, healthy rounds.Round) string {
-	t := healthy.Trial
-	problem := fmt.Sprintf("Without the fault, %s has no result: %s.", s.label, healthy.Problem())
-	if !t.Began.IsZero() {
-		return problem
-	}
-
-	if kinds := errorKinds(t.Seen); len(kinds) > 0 {
-		problem = fmt.Sprintf("Even without the fault, %s fails its requests (%s). Check the target's port and path, "+
-			"and that the project works with empty volumes.", s.label, strings.Join(kinds, ", "))
-	}
-	return problem + logSentence(ctx, s.ws, s.up, s.label)
+func (s *sideCopy) playFault(ctx context.Context, healthy rounds.Round, tell func(string)) (rounds.Round, error) {
+	return s.player(tell).Play(ctx, healthy)
 }
 
-// errorKinds returns how requests have failed in the last Snapshot.
-func errorKinds(seen []telemetry.Snapshot) (kinds []string) {
-	if len(seen) == 0 {
+func (s *sideCopy) finish(ctx context.Context, r rounds.Round, tell func(string)) (err error) {
+	now := s.now
+	if now.up == nil {
 		return nil
 	}
 
-	for _, t := range seen[len(seen)-1].Traffic {
-		kinds = slices.AppendSeq(kinds, maps.Keys(t.Errors))
+	tell("saving its logs")
+	var reading sync.WaitGroup
+	reading.Go(func() { s.refused = egress.Sum(s.refused, s.ws.Refused(ctx, now.up.Lab.Name)) })
+	hidden := s.secretsOf(now.up)
+	if now.lab != nil {
+		now.seen.Close()
+		hidden = append(hidden, now.lab.Secrets(ctx))
+		if err := saveMeasurements(now.prefix, s.Plan, r, now.seen.Since(time.Time{}), hidden); err != nil {
+			s.ws.Warn(fmt.Sprintf("the measurements could not be saved: %v", err))
+		}
+		err = now.lab.Close()
 	}
-	slices.Sort(kinds)
-	return slices.Compact(kinds)
+	keepLog(ctx, s.ws, now.up, now.prefix+logSuffix, hidden.inText)
+	reading.Wait()
+	if ctx.Err() != nil {
+		return err
+	}
+
+	tell("removing the copy")
+	return errors.Join(err, now.up.Discard(ctx))
+}
+
+// explainUnhealthy describes why a side has not been measured without the fault.
+func explainUnhealthy(label string, healthy rounds.Round) string {
+	t := healthy.Trial
+	if kinds := period.ErrorKinds(t.Seen); t.Began.IsZero() && len(kinds) > 0 {
+		return fmt.Sprintf("Even without the fault, %s fails its requests (%s). Check the target's port and path, "+
+			"and that the project works with empty volumes.", label, strings.Join(kinds, ", "))
+	}
+	return fmt.Sprintf("Without the fault, %s has no result: %s.", label, healthy.Problem())
+}
+
+// sideOutput collects what a side prints, and passes its progress on. It is safe for concurrent use.
+type sideOutput struct {
+	mu   sync.Mutex
+	text strings.Builder
+	show func(string) // nil if nothing shows the progress
+}
+
+func (o *sideOutput) Write(p []byte) (int, error) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.text.Write(p)
+}
+
+// Status makes it an output.Status.
+func (o *sideOutput) Status(text string) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if o.show != nil {
+		o.show(text)
+	}
+}
+
+func (o *sideOutput) showWith(show func(string)) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.show = show
+}
+
+// take returns the text without its last line end, and forgets it.
+func (o *sideOutput) take() string {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	defer o.text.Reset()
+	return strings.TrimSuffix(o.text.String(), "\n")
 }

@@ -5,15 +5,16 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"io"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/internal/git"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
@@ -37,35 +38,48 @@ var busy = rounds.Round{Trial: experiment.Trial{Result: experiment.Result{Proble
 
 // script is a side whose measurements repeat. Without healthy ones, it is well.
 type script struct {
-	label           string
-	healthy, faulty []rounds.Round
-	length          time.Duration // of a round
-	err             error         // of a round
+	label                  string
+	healthy, faulty        []rounds.Round
+	build, startup, length time.Duration // of the first start, of each start, and of each fault
+	err                    error         // of a fault
 
-	starts, measured, played, playedAsNew int
+	prefix                   string
+	starts, played, finished int
 }
 
-func (s *script) name() string                                 { return s.label }
-func (s *script) start(context.Context) error                  { s.starts++; return nil }
-func (s *script) explain(context.Context, rounds.Round) string { return s.label + " does not work" }
+func (s *script) name() string            { return s.label }
+func (s *script) messages() string        { return "" }
+func (s *script) building() time.Duration { return s.build }
+
+func (s *script) start(_ context.Context, prefix string, _ func(string)) (rounds.Round, error) {
+	if s.starts == 0 {
+		time.Sleep(s.build)
+	}
+	time.Sleep(s.startup)
+	s.starts, s.prefix = s.starts+1, prefix
+	return rounds.Round{}, nil
+}
 
 func (s *script) measureHealthy(context.Context, func(string)) (rounds.Round, error) {
-	s.measured++
 	r := round(0, 0.002)
 	if s.healthy != nil {
-		r = s.healthy[(s.measured-1)%len(s.healthy)]
+		r = s.healthy[(s.starts-1)%len(s.healthy)]
 	}
 	r.Trial.Spared = true
 	return r, nil
 }
 
-func (s *script) playRound(_ context.Context, _ rounds.Side, isNew bool, _ func(string)) (rounds.Round, error) {
+func (s *script) playFault(_ context.Context, healthy rounds.Round, _ func(string)) (rounds.Round, error) {
 	time.Sleep(s.length)
-	if isNew {
-		s.playedAsNew++
-	}
 	s.played++
-	return s.faulty[(s.played-1)%len(s.faulty)], s.err
+	r := s.faulty[(s.played-1)%len(s.faulty)]
+	r.Healthy = &healthy
+	return r, s.err
+}
+
+func (s *script) finish(context.Context, rounds.Round, func(string)) error {
+	s.finished++
+	return os.MkdirAll(filepath.Dir(s.prefix), 0o700)
 }
 
 func playing(faulty ...rounds.Round) *script { return &script{faulty: faulty} }
@@ -89,8 +103,10 @@ func compared(t *testing.T, control, own *script) (report, string, error) {
 	}
 
 	var shown bytes.Buffer
-	progress := func() *output.Progress { return output.NewProgress(&shown, output.Terminal{}) }
-	only, err := c.compare(t.Context(), newSeries(c.Plan, progress, control, own))
+	kept, err := newEvidence("shop", t.Name())
+	require.NoError(t, err)
+	con := console.New(nil, &shown, &shown)
+	only, err := c.compare(t.Context(), newSeries(c.Plan, con, kept, time.Now(), control, own))
 	if err != nil {
 		return report{}, "", err
 	}
@@ -103,16 +119,16 @@ func compared(t *testing.T, control, own *script) (report, string, error) {
 func printed(t *testing.T, r report, as string) string {
 	t.Helper()
 	var out bytes.Buffer
-	require.NoError(t, r.print(console.New(nil, &out, &out), as))
+	require.NoError(t, r.print(console.New(nil, &out, io.Discard), as))
 	return out.String()
 }
 
-func TestASideThatDoesNotRecoverStartsAgainForEachRound(t *testing.T) {
+func TestBothSidesStartAgainForEachRound(t *testing.T) {
 	control, own := playing(stuck(round(199, 2)), stuck(round(196, 2))), playing(round(8, 0.1), round(6, 0.1))
 	r, shown, err := compared(t, control, own)
 	require.NoError(t, err)
 
-	require.Equal(t, []int{5, 4, 1, 0}, []int{control.starts, control.playedAsNew, own.starts, own.playedAsNew})
+	require.Equal(t, []int{5, 5, 5, 5}, []int{control.starts, control.finished, own.starts, own.finished})
 	require.Contains(t, shown, "round 5, main (26d0b08)  199 of 200 failed, slowest 2s, no recovery")
 	require.Equal(t, `
 restart db, measured for 10s in each round
@@ -201,26 +217,17 @@ func TestADisturbedRoundCountsForNeitherSide(t *testing.T) {
 	require.Equal(t, []any{expect.Holds, 5, 6}, []any{r.Verdict, r.Experiments[0].Change.Rounds, control.played})
 }
 
-func TestAHarmWithoutTheFaultMustRepeat(t *testing.T) {
+func TestAHarmWithoutTheFaultIsMeasuredInEachRound(t *testing.T) {
+	well, failing := round(0, 0.002), round(9, 0.002)
 	for verdict, healthy := range map[expect.Verdict][]rounds.Round{
-		expect.Holds: {round(9, 0.002), round(0, 0.002)},
-		expect.Fails: {round(9, 0.002)},
+		expect.Holds: {well},
+		expect.Fails: {well, failing, failing, failing, failing, failing, failing, failing, failing, failing},
 	} {
-		own := playing(round(0, 0.002))
+		own := playing(well)
 		own.healthy = healthy
 		r, _, _ := compared(t, playing(round(200, 2)), own)
 		require.Equal(t, verdict, r.Verdict)
 	}
-}
-
-func TestSlowRoundsEndWithinTheTimeBudget(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		control, own := playing(round(0, 0.8), round(0, 0.05)), playing(round(0, 0.05))
-		control.length = time.Minute - time.Second
-
-		r, _, _ := compared(t, control, own)
-		require.Equal(t, []any{expect.Unknown, 7}, []any{r.Verdict, own.played})
-	})
 }
 
 func TestAnErrorOfOneSideEndsTheExperiment(t *testing.T) {

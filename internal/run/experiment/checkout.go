@@ -47,7 +47,7 @@ func checkOut(ctx context.Context, ws *workspace.Workspace, o Options, commit gi
 	source := o.request(c.ref).Source
 	source.Name = after.Project.Name
 
-	done := ws.Waiting("the files of " + c.name)
+	done := ws.Working(c.name, "checking out its files")
 	err := c.fill(ctx, commit, source, after)
 	done()
 	if err != nil {

@@ -19,6 +19,7 @@ var Formats = []string{"table", "json", "yaml", "markdown", "junit"}
 const FormatNames = "table, json, yaml, markdown or junit"
 
 func (r report) print(con *console.Console, format string) error {
+	defer r.nameEvidence(con)
 	defer r.keepExcerpts(con)
 
 	switch format {
@@ -80,7 +81,7 @@ func (r report) asRuns() (runs []record.Record) {
 	for _, e := range r.Experiments {
 		run := record.Record{Scenario: e.Name, Lab: r.Lab, Start: r.Start, End: r.Start.Add(share)}
 		run.Refused = e.refused
-		if len(e.Designs) == 0 {
+		if len(e.Designs) == 0 && !e.passesUnplayed {
 			run.Error = e.Problem
 		}
 

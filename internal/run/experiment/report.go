@@ -48,10 +48,12 @@ type result struct {
 	Change *changeReport `json:"change,omitempty"`
 
 	heading         string
+	evidence        string // a sentence that says where the rounds are kept, or ""
 	priceHeading    string
 	unmeasuredPrice string
 	refused         egress.Refusals // see report.Refused
 	drawn           card.Table      // with a row for each design
+	passesUnplayed  bool            // the Problem says why no round was needed
 }
 
 // design is one row of a table.
@@ -173,6 +175,9 @@ func (r *report) conclude() {
 	var all []expect.Verdict
 	for i, e := range r.Experiments {
 		var own []expect.Verdict
+		if e.passesUnplayed {
+			own = append(own, expect.Holds)
+		}
 		for _, d := range e.judged() {
 			own = append(own, d.Verdict)
 		}

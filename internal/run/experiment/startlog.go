@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/quote"
+	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/logs"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"
@@ -29,16 +30,8 @@ const keptLines = 10_000
 // notStarted returns the error for a copy that Ensure could not start. It saves the copy's log, so call it before the
 // copy is removed.
 func notStarted(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, label string, err error) error {
-	return afterRemoval(ws.Sandbox, fmt.Errorf("start %s: %w", label, err), keepLog(ctx, ws, up, label))
-}
-
-// logSentence saves the log of a copy that runs but serves no requests. It returns a space and a sentence that names
-// the file, or "".
-func logSentence(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, label string) string {
-	if file := keepLog(ctx, ws, up, label); file != "" {
-		return " Its log is in " + quote.Path(file) + "."
-	}
-	return ""
+	file := keepLog(ctx, ws, up, logFileOf(ws.Sandbox.Original(up.Lab.Name), label), up.Files.Secrets().Text)
+	return afterRemoval(ws.Sandbox, fmt.Errorf("start %s: %w", label, err), file)
 }
 
 // afterRemoval replaces the advice that needs the copy with advice that works without it. logFile may be "".
@@ -57,17 +50,18 @@ func afterRemoval(box sandbox.Sandbox, err error, logFile string) error {
 	return hint.Wrap(withOriginalPaths(box, err), "%s", strings.Join(steps, "; "))
 }
 
-// keepLog saves the log of a copy, and returns the file, or "" if there is none.
-func keepLog(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, label string) string {
+// keepLog saves the log of a copy to a file, and returns that, or "" if there is no log. hide removes secrets.
+func keepLog(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, file string,
+	hide func(string) string,
+) string {
 	client, err := ws.Engine(ctx)
 	if err != nil || up.Lab.Name == "" || ctx.Err() != nil {
 		return ""
 	}
 
-	file := logFileOf(ws.Sandbox.Original(up.Lab.Name), label)
-	if err := saveLog(ctx, client, up.Lab.Name, file); err != nil {
+	if err := saveLog(ctx, client, up.Lab.Name, file, hide); err != nil {
 		if !errors.Is(err, errNoNodes) {
-			ws.Warn(fmt.Sprintf("the log of %s could not be saved: %v", label, err))
+			ws.Warn(fmt.Sprintf("the log of %s could not be saved: %v", up.Lab.Name, err))
 		}
 		return ""
 	}
@@ -76,16 +70,19 @@ func keepLog(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured
 
 var notInFileNames = regexp.MustCompile(`[^\pL\pN]+`)
 
-// logFileOf returns a file in the state folder. The next failure of the same side replaces it.
+func fileNameOf(text string) string {
+	return strings.Trim(notInFileNames.ReplaceAllString(text, "-"), "-")
+}
+
+// logFileOf returns a file in the state folder. The next failure of the same copy replaces it.
 func logFileOf(project, label string) string {
-	name := strings.Trim(notInFileNames.ReplaceAllString(project+" "+label, "-"), "-")
-	return filepath.Join(xdg.StateHome, "ddsctl", "logs", name+".log")
+	return filepath.Join(xdg.StateHome, "ddsctl", "logs", fileNameOf(project+" "+label)+".log")
 }
 
 var errNoNodes = errors.New("no node was created")
 
 // saveLog writes the merged log of a project's nodes to a file that only the user can read.
-func saveLog(ctx context.Context, client logs.Engine, project, file string) error {
+func saveLog(ctx context.Context, client logs.Engine, project, file string, hide func(string) string) error {
 	state, err := client.State(ctx, project)
 	if err != nil {
 		return err
@@ -95,15 +92,27 @@ func saveLog(ctx context.Context, client logs.Engine, project, file string) erro
 		return errNoNodes
 	}
 
-	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
-		return err
-	}
-	return atomicfile.Write(file, 0o600, func(w io.Writer) error {
+	return writePrivate(file, hide, func(w io.Writer) error {
 		names, merger := engine.NodeNames(state.Containers), output.NewMerger(w, 0, false, true)
 		options := logs.Options{Tail: keptLines, Timestamps: true, Select: isNode}
 		return logs.Copy(ctx, client, project, options, func(c engine.Container) io.Writer {
 			return merger.Node(names[c.ID])
 		})
+	})
+}
+
+// writePrivate writes a file that only the user can read, and creates its folder. Each line passes through hide.
+func writePrivate(file string, hide func(string) string, write func(io.Writer) error) error {
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+		return err
+	}
+
+	return atomicfile.Write(file, 0o600, func(w io.Writer) error {
+		lines := redact.NewWriter(w, hide)
+		if err := write(lines); err != nil {
+			return err
+		}
+		return lines.Close()
 	})
 }
 

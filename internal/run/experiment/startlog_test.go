@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/fake"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"
@@ -19,11 +20,15 @@ import (
 func TestTheSavedLogHasTheLinesOfEveryNode(t *testing.T) {
 	ctx, client := t.Context(), fake.New(fake.Options{})
 	t.Cleanup(func() { _ = client.Close() })
+	var secrets redact.Filter
+	secrets.AddSetting("DB_PASSWORD", "plum-Tiger-4471")
 	file := logFileOf("shop", "origin/main (26d0b08)")
 	require.Equal(t, "shop-origin-main-26d0b08.log", filepath.Base(file))
-	require.ErrorIs(t, saveLog(ctx, client, "shop", file), errNoNodes)
+	require.ErrorIs(t, saveLog(ctx, client, "shop", file, secrets.Text), errNoNodes)
 
-	for name, script := range map[string]string{"db": "echo no password >&2; exit 1", "web": "echo waiting for db"} {
+	for name, script := range map[string]string{
+		"db": "echo rejected plum-Tiger-4471 >&2; exit 1", "web": "echo waiting for db",
+	} {
 		spec := engine.ContainerSpec{Name: name, NetworkMode: "none"}
 		spec.Labels = map[string]string{engine.LabelProject: "shop", engine.LabelService: name}
 		spec.Service.Image, spec.Service.Command = "a", types.ShellCommand{"sh", "-c", script}
@@ -34,10 +39,10 @@ func TestTheSavedLogHasTheLinesOfEveryNode(t *testing.T) {
 		require.NoError(t, err)
 	}
 
-	require.NoError(t, saveLog(ctx, client, "shop", file))
+	require.NoError(t, saveLog(ctx, client, "shop", file, secrets.Text))
 	text, err := os.ReadFile(file)
 	require.NoError(t, err)
-	require.Regexp(t, `(?m)^db \| \S+ no password$`, string(text))
+	require.Regexp(t, `(?m)^db \| \S+ rejected xxxxx$`, string(text))
 	require.Regexp(t, `(?m)^web \| \S+ waiting for db$`, string(text))
 }
 

@@ -2,7 +2,6 @@ package rounds
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -10,8 +9,10 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
+	"github.com/ddsctl/ddsctl/scenarios/judge/invariant"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
+	"github.com/ddsctl/ddsctl/scenarios/step"
 )
 
 const (
@@ -24,62 +25,100 @@ const (
 // serving is the step that waits until a project has started, even if it has no healthchecks.
 var serving = format.Step{Until: "errors < 50% for 2s", Within: workload.Duration(time.Minute)}
 
-// Player plays the rounds of one side.
+// Player plays one round of a side that has just started: Serve, Healthy, and then Play. The caller lets both sides
+// finish each part before the next one begins, so that no start falls into a measurement.
 type Player struct {
 	Plan
 
-	Lab  experiment.Lab // the running copy of the side
-	Seen *observe.Buffer
+	Label string
+	Lab   experiment.Lab // the running copy of the side
+	Seen  *observe.Buffer
 	// Tell gets a few words on what is going on. It is called from several goroutines.
 	Tell func(string)
 }
 
-// Healthy waits until a side that has just started serves requests, and measures it without the fault. The error is
-// that of ctx.
-func (p Player) Healthy(ctx context.Context, label string) (Round, error) {
-	e := p.Experiment
-	e.Needs, e.Settle, e.Price = slices.Concat([]format.Step{serving}, e.Needs), 0, nil
+// Serve waits until the side serves requests. If it does not, the round has a Problem. The error is that of ctx.
+func (p Player) Serve(ctx context.Context) (r Round, err error) {
+	p.Tell("waiting until it serves requests")
+	runner := step.Runner{Lab: p.Lab, Seen: p.Seen}
+	if err := runner.Do(ctx, step.Of(serving)).Err; err != nil {
+		r.Trial = experiment.Trial{Design: p.Label, Spared: true, Seen: p.Seen.Since(time.Time{})}
+		r.Trial.Problem = err.Error()
+		if hostload.ExcusesLateness(hostload.Of(r.Trial.Seen)) {
+			r.Trial.Problem = hostload.Mark
+		}
+	}
+	return r, context.Cause(ctx)
+}
 
-	r, err := p.try(ctx, e, experiment.Trial{Design: label, Spared: true})
+// Healthy measures the side without the fault. The error is that of ctx.
+func (p Player) Healthy(ctx context.Context) (Round, error) {
+	e := p.Experiment
+	e.Settle, e.Price = 0, nil
+
+	r, err := p.try(ctx, experiment.Order{Experiment: e, Trial: experiment.Trial{Design: p.Label, Spared: true}})
 	if err == nil && r.Problem() == "" {
 		p.completeSamples(ctx, r.during)
 	}
 	return r, err
 }
 
-// Play injects the fault, heals it, and waits for the side to recover. isNew says that the side has just been started
-// again. The error is that of ctx.
-func (p Player) Play(ctx context.Context, s Side, isNew bool) (Round, error) {
-	e := p.Experiment
-	if isNew {
-		e.Needs = slices.Concat([]format.Step{serving}, e.Needs)
-	}
+// RequireInvariants returns an error if an invariant cannot be measured in the healthy side.
+func (p Player) RequireInvariants(ctx context.Context) error {
+	p.Tell("checking the invariants")
+	_, err := p.invariants().Require(ctx, p.Invariants)
+	return err
+}
 
-	r, err := p.try(ctx, e, experiment.Trial{Design: s.Label})
+// Play injects the fault, heals it, waits until the side works as in its healthy measurement, and checks the
+// invariants. The error is that of ctx.
+func (p Player) Play(ctx context.Context, healthy Round) (Round, error) {
+	order := experiment.Order{Experiment: p.Experiment, Trial: experiment.Trial{Design: p.Label}, AtRest: true}
+	r, err := p.try(ctx, order)
+	r.Healthy = &healthy
 	if err != nil || r.Trial.Began.IsZero() {
 		return r, err
 	}
 
 	p.Tell("healed, waiting for the recovery")
-	if r.Recovery, err = p.awaitRecovery(ctx, s.Healthy.Trial); err != nil {
+	healed := p.Seen.Now()
+	if r.Recovery, err = p.awaitRecovery(ctx, healthy.Trial); err != nil {
 		r.Trial.Problem, r.Trial.Service = err.Error(), nil
 		return r, context.Cause(ctx)
 	}
+	if r.Recovery.Seconds > 0 && hostload.ExcusesLateness(hostload.Of(p.Seen.Since(healed))) {
+		r.Trial.Problem = hostload.Mark // the time may be the machine's
+	}
+
+	r.Invariants = p.checkInvariants(ctx)
 	if !r.isBroken() {
 		r.afterwards = p.sampleOnce(ctx)
 	}
 	return r, context.Cause(ctx)
 }
 
+func (p Player) invariants() invariant.Lab {
+	return invariant.Lab{Seen: p.Seen, Nodes: p.Lab, DefaultWithin: p.patience()}
+}
+
+// checkInvariants gives each invariant its time to come true. The side's data is new, so no violation is inherited.
+func (p Player) checkInvariants(ctx context.Context) (readings []invariant.Reading) {
+	from := p.Seen.Now()
+	for _, i := range p.Invariants {
+		p.Tell("checking that " + i.Name)
+		readings = append(readings, p.invariants().Await(ctx, i, invariant.Reading{}, from))
+	}
+	return readings
+}
+
 // try runs a trial, which heals its own faults in the end, and reads responses during its window.
-func (p Player) try(ctx context.Context, e format.Experiment, named experiment.Trial) (r Round, err error) {
-	e.Lasts, named.Paired = false, true
+func (p Player) try(ctx context.Context, o experiment.Order) (r Round, err error) {
+	o.Experiment.Lasts, o.Trial.Paired = false, true
 	reader := p.readInBackground(ctx)
-	r.Trial, err = experiment.Run(ctx, p.Lab, p.Seen, experiment.Order{Experiment: e, Trial: named},
-		func(t experiment.Trial) {
-			reader.follow(t)
-			p.Tell(t.Progress(p.Seen.Now()))
-		})
+	r.Trial, err = experiment.Run(ctx, p.Lab, p.Seen, o, func(t experiment.Trial) {
+		reader.follow(t)
+		p.Tell(t.Progress(p.Seen.Now()))
+	})
 	r.during = reader.stop()
 
 	window := period.Span{From: r.Trial.From, To: r.Trial.To, Loose: true}
@@ -117,10 +156,4 @@ func (r Round) Problem() string {
 func Overloaded(control, own Round) bool {
 	suffers := func(r Round) bool { return r.failedShare() > maxIdleFailures && r.waits().Warning() != "" }
 	return suffers(control) && suffers(own)
-}
-
-// HarmsHealthy reports whether the change seems to do harm without the fault. One measurement cannot prove that.
-func (p Plan) HarmsHealthy(control, own Round) bool {
-	usual, changed := experiment.Trial{Healthy: &control.Trial}, experiment.Trial{Healthy: &own.Trial}
-	return len(experiment.HarmsOf(p.Experiment, usual, changed)) > 0
 }

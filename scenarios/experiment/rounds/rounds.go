@@ -39,9 +39,8 @@ type Plan struct {
 
 // Side is what the control or the change has done. Both sides have the same number of rounds.
 type Side struct {
-	Label   string
-	Healthy Round // without the fault
-	Rounds  []Round
+	Label  string
+	Rounds []Round
 }
 
 // Round is one trial, and the recovery from it.

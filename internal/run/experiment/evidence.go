@@ -1,0 +1,169 @@
+package experiment
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/adrg/xdg"
+
+	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/quote"
+	"github.com/ddsctl/ddsctl/lib/redact"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/experiment"
+	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
+	"github.com/ddsctl/ddsctl/scenarios/judge/recovery"
+)
+
+// The files of one side in a round.
+const (
+	logSuffix       = ".log"
+	figuresSuffix   = ".json"
+	snapshotsSuffix = ".jsonl"
+)
+
+// evidence is the folder with the logs and measurements of an experiment's rounds. It is made to be shared. Each round
+// is written when it ends, so a command that is killed leaves those that it has played.
+type evidence struct{ dir string }
+
+// newEvidence returns the folder for an experiment of a project, without the rounds of an earlier run.
+func newEvidence(project, name string) (*evidence, error) {
+	dir := filepath.Join(xdg.StateHome, "ddsctl", "experiments", fileNameOf(project+" "+name))
+	if err := os.RemoveAll(dir); err != nil {
+		return nil, hint.Wrap(fmt.Errorf("remove the rounds of the last experiment: %w", err),
+			"delete that folder, or name another state folder with XDG_STATE_HOME")
+	}
+	return &evidence{dir}, nil
+}
+
+func roundFolder(number int) string { return fmt.Sprintf("round-%02d", number) }
+
+// prefix returns how the paths of a side's files begin. The control is side 0.
+func (e *evidence) prefix(number, side int) string {
+	return filepath.Join(e.dir, roundFolder(number), [...]string{"before", "after"}[side])
+}
+
+// setAside renames the folder of a round that does not count, and that is the nth of those.
+func (e *evidence) setAside(number, nth int) error {
+	from := filepath.Join(e.dir, roundFolder(number))
+	if !exists(from) {
+		return nil
+	}
+	return os.Rename(from, filepath.Join(e.dir, fmt.Sprintf("not-counted-%d", nth)))
+}
+
+// sentence says where the evidence is, or returns "" if there is none. deciding are indexes of rounds.
+func (e *evidence) sentence(deciding []int) string {
+	if !exists(e.dir) {
+		return ""
+	}
+
+	text := "the logs and measurements of each round are in " + quote.Path(e.dir)
+	var folders []string
+	for _, i := range deciding {
+		folders = append(folders, roundFolder(i+1))
+	}
+	if len(folders) > 0 {
+		text += "; the verdict rests on " + strings.Join(folders, ", ")
+	}
+	return text
+}
+
+func (r report) nameEvidence(con *console.Console) {
+	for _, e := range r.Experiments {
+		if e.evidence != "" {
+			con.Say("\n%s", e.evidence)
+		}
+	}
+}
+
+// secrets are the filters for everything that a side may know.
+type secrets []*redact.Filter
+
+func (s secrets) inText(text string) string {
+	for _, filter := range s {
+		text = filter.Text(text)
+	}
+	return text
+}
+
+func (s secrets) inData(text string) string {
+	for _, filter := range s {
+		text = filter.Values(text)
+	}
+	return text
+}
+
+// roundFigures is what one side has measured in a round.
+type roundFigures struct {
+	// Problem is why the round proves nothing, or "".
+	Problem string `json:"problem,omitempty"`
+	// Healthy and Fault are the trials without and with the fault. Their times select the Snapshots and the log lines.
+	Healthy    *trialFigures      `json:"healthy,omitempty"`
+	Fault      *trialFigures      `json:"fault,omitempty"`
+	Recovery   *recovery.Result   `json:"recovery,omitempty"`
+	Invariants []invariantFigures `json:"invariants,omitempty"`
+}
+
+type trialFigures struct {
+	experiment.Trial
+
+	Slowest float64 `json:"slowest_seconds"`
+}
+
+type invariantFigures struct {
+	Text     string `json:"text"`
+	Holds    bool   `json:"holds"`
+	Measured string `json:"measured,omitempty"`
+	// Problem is why it could not be measured, or "".
+	Problem string `json:"problem,omitempty"`
+}
+
+func trialFiguresOf(r rounds.Round) *trialFigures {
+	r.Trial.Replies = nil // they may contain personal data
+	return &trialFigures{r.Trial, r.Slowest}
+}
+
+func roundFiguresOf(p rounds.Plan, r rounds.Round) roundFigures {
+	if r.Healthy == nil { // it has ended before the fault
+		return roundFigures{Problem: r.Problem(), Healthy: trialFiguresOf(r)}
+	}
+
+	f := roundFigures{
+		Problem: r.Problem(), Healthy: trialFiguresOf(*r.Healthy), Fault: trialFiguresOf(r), Recovery: &r.Recovery,
+	}
+	for k, reading := range r.Invariants {
+		i := invariantFigures{Text: p.Invariants[k].Name, Holds: reading.Excess == 0, Measured: reading.Measured}
+		if reading.Err != nil {
+			i.Holds, i.Problem = false, reading.Err.Error()
+		}
+		f.Invariants = append(f.Invariants, i)
+	}
+	return f
+}
+
+// saveMeasurements writes the figures and the Snapshots of one side in a round.
+func saveMeasurements(prefix string, p rounds.Plan, r rounds.Round, seen []telemetry.Snapshot, hidden secrets) error {
+	err := writePrivate(prefix+figuresSuffix, hidden.inData, func(w io.Writer) error {
+		encoder := json.NewEncoder(w)
+		encoder.SetIndent("", "  ")
+		return encoder.Encode(roundFiguresOf(p, r))
+	})
+	if err != nil {
+		return err
+	}
+
+	return writePrivate(prefix+snapshotsSuffix, hidden.inData, func(w io.Writer) error {
+		for _, s := range seen {
+			if err := telemetry.Write(w, s); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}

@@ -1,0 +1,4 @@
+FROM ddsctl/python
+USER root
+RUN apt-get update && apt-get install -y --no-install-recommends python3-psycopg2 && rm -rf /var/lib/apt/lists/*
+USER nobody
