@@ -42,7 +42,8 @@ func TestTheLabsShellHasTheRealClientsAndLeavesNothingBehind(t *testing.T) {
 	require.Equal(t, 127, code)
 	require.Contains(t, said, "psql: no such program")
 
-	l := u.learnOnBareMachine(u.name)
+	u.env = append(u.env, "DDSCTL_LAB="+u.name)
+	l := u.learnOnBareMachine("etcd-leases")
 	require.Regexp(t, `found [1-9] leases`, l.enter("etcdctl lease list"))
 	require.Contains(t, l.enter("curl -s http://vault:8080/owners.txt"), "newest_token")
 	require.NoError(t, l.cmd.Process.Kill())
