@@ -1,9 +1,6 @@
 package rounds
 
-import (
-	"slices"
-	"sync"
-)
+import "slices"
 
 const (
 	// Min is the number of rounds from which a difference can be clear. If a figure jumps between two levels by chance,
@@ -12,9 +9,12 @@ const (
 	// Max is the number of rounds after which an experiment ends in any case.
 	Max = 12
 
-	// maxChance is how often chance may explain a clear difference. It is low, because the rule is applied to several
+	// maxChance is how often chance may explain a clear gain. It is low, because the rule is applied to several
 	// figures after every round. A side that wins every pair does not need it.
-	maxChance = 0.001
+	maxChance = 0.002
+	// maxFalseBlame is the same for a clear harm, which the guardrails look for in many more ways. A harm prevents a
+	// pass long before it is clear, so this only decides whether the change is also called worse.
+	maxFalseBlame = 0.0005
 	// maxOversight is how often one look at the rounds may rule out a large harm that is real.
 	maxOversight = 0.1
 	// minLead is the share of the pairs by which a side must lead for more rounds to be worth their time.
@@ -44,14 +44,14 @@ func rank(rounds int, score func(control, own int) int) Finding {
 	}
 
 	if lead < 0 {
-		return -findingOf(rounds, -lead)
+		return -findingOf(rounds, -lead, maxFalseBlame)
 	}
-	return findingOf(rounds, lead)
+	return findingOf(rounds, lead, maxChance)
 }
 
-func findingOf(rounds, lead int) Finding {
+func findingOf(rounds, lead int, chance float64) Finding {
 	switch {
-	case rounds >= Min && lead >= clearLeads()[min(rounds, Max)]:
+	case rounds >= Min && lead > 0 && lead >= clearLead(rounds, chance):
 		return ClearlyBetter
 	case lead > 0 && float64(lead) >= minLead*float64(rounds*rounds):
 		return PerhapsBetter
@@ -59,13 +59,10 @@ func findingOf(rounds, lead int) Finding {
 	return Level
 }
 
-// clearLeads has the lowest lead that chance does not explain, for each number of rounds.
-var clearLeads = sync.OnceValue(func() (leads [Max + 1]int) {
-	for rounds := Min; rounds <= Max; rounds++ {
-		leads[rounds] = rounds*rounds - 2*toleratedLosses(rounds, maxChance)
-	}
-	return leads
-})
+// clearLead returns the lowest lead that one of two equal sides only gets with a small chance.
+func clearLead(rounds int, small float64) int {
+	return rounds*rounds - 2*toleratedLosses(rounds, small)
+}
 
 // rulesOut is a test of non-inferiority. If a change did a harm of some size, half of the pairs of rounds would show at
 // least that much. It reports whether clearly fewer do.

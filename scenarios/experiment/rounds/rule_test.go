@@ -13,7 +13,7 @@ import (
 
 func TestTheOrdersOfRoundsAreThoseOfTheRankTest(t *testing.T) {
 	require.Equal(t, []float64{1, 1, 2, 3, 3, 3, 3, 2, 1, 1}, orders(3))
-	require.Equal(t, 25, clearLeads()[5], "every pair")
+	require.Equal(t, 25, clearLead(5, maxChance), "every pair")
 }
 
 func TestAWorseRoundNeverGetsABetterVerdict(t *testing.T) {

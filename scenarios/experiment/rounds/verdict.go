@@ -92,7 +92,7 @@ func (v Verdict) Words() (words, detail string) {
 	case v.Passes == expect.Unknown:
 		return "could not tell", v.Doubt
 	case v.Doubt != "":
-		return "perhaps worse", v.Doubt
+		return "no clear gain", v.Doubt
 	case v.Passes == expect.Holds && v.Outcome == experiment.Unchanged:
 		return "no harm", ""
 	}

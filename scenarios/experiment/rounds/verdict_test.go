@@ -129,11 +129,11 @@ func TestRoundsGoOnWhileAHarmIsUnclear(t *testing.T) {
 	}
 
 	for _, p := range []Plan{plan(), harmless(plan())} {
-		assert.Equal(t, "worse: it stays broken in 8 of 8 rounds", wordsOf(play(p, deadOnce, cycle(dead))))
+		assert.Equal(t, "worse: it stays broken in 9 of 9 rounds", wordsOf(play(p, deadOnce, cycle(dead))))
 	}
 
 	v := play(plan(), cycle(back), deadOnce)
-	require.Equal(t, []any{"perhaps worse: it stays broken in 1 of 12 rounds", expect.Fails},
+	require.Equal(t, []any{"no clear gain: it stays broken in 1 of 12 rounds", expect.Fails},
 		[]any{wordsOf(v), v.Passes})
 	require.Equal(t, expect.Unknown, play(harmless(plan()), cycle(back), deadOnce).Passes)
 }
