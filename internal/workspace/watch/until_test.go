@@ -35,17 +35,18 @@ func rampingUp(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
 }
 
 func TestTheExitCodeShowsWhetherAConditionWasMet(t *testing.T) {
+	const short, long = 10 * time.Second, 5 * time.Minute
 	for name, c := range map[string]struct {
 		condition           string
 		within, interrupted time.Duration
 		code                int
 		message             string
 	}{
-		"in time":       {"achieved > 5/s", 10 * time.Second, time.Hour, exit.Done, ""},
-		"too late":      {"achieved > 20/s", 10 * time.Second, time.Hour, exit.Unmet, "does not reach achieved > 20/s"},
-		"a wrong label": {"achieved{workload=web} < 5/s", 10 * time.Second, time.Hour, exit.Unmet, "nothing was measured"},
-		"no engine":     {"achieved > 99/s", 5 * time.Minute, time.Hour, exit.Unreachable, engine.ErrUnreachable.Error()},
-		"interrupted":   {"achieved > 99/s", 10 * time.Second, 3 * time.Second, exit.Failed, "deadline"},
+		"in time":       {"achieved > 5/s", short, time.Hour, exit.Done, ""},
+		"too late":      {"achieved > 20/s", short, time.Hour, exit.Unmet, "does not reach achieved > 20/s"},
+		"a wrong label": {"achieved{workload=web} < 5/s", short, time.Hour, exit.Unmet, "nothing was measured"},
+		"no engine":     {"achieved > 99/s", long, time.Hour, exit.Unreachable, engine.ErrUnreachable.Error()},
+		"interrupted":   {"achieved > 99/s", short, 3 * time.Second, exit.Failed, "deadline"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
