@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/ddsctl/ddsctl/lib/draw/layout"
+	"github.com/ddsctl/ddsctl/lib/draw/matrix"
 	"github.com/ddsctl/ddsctl/lib/draw/vector"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -76,9 +77,9 @@ func pixel(x, y int) vector.Point {
 	return vector.Point{X: 10 + float64(x)*gridSize, Y: 30 + float64(y)*gridSize}
 }
 
-// arrange places the nodes in the direction of the work. Each node is a group of its own, so that no two links share a
-// lane.
-func arrange(nodes map[string]telemetry.Node, edges []edge) layout.Plan {
+// graphOf returns the nodes with lines in the direction of the work. Each node is a group of its own, so that no two
+// links share a lane.
+func graphOf(nodes map[string]telemetry.Node, edges []edge) ([]layout.Node, []layout.Edge) {
 	var boxes []layout.Node
 	sorted := slices.SortedFunc(maps.Values(nodes),
 		func(a, b telemetry.Node) int { return cmp.Compare(a.Name, b.Name) })
@@ -96,7 +97,50 @@ func arrange(nodes map[string]telemetry.Node, edges []edge) layout.Plan {
 			lines[i] = layout.Edge{From: e.to, To: e.from}
 		}
 	}
+	return boxes, lines
+}
+
+func arrange(boxes []layout.Node, lines []layout.Edge) layout.Plan {
 	return layout.Arrange(boxes, lines, layout.Options{Label: 9, RowGap: 2, Tight: true})
+}
+
+// color returns the colour of a link: the one that colors has for it, or else that of its state.
+func (e edge) color(colors map[string]vector.Color) vector.Color {
+	color, colored := colors[e.from+"->"+e.to]
+	switch {
+	case colored:
+		return color
+	case e.faulted:
+		return vector.Fault
+	case e.label() == "":
+		return vector.Faint
+	}
+	return vector.Series1
+}
+
+// stateColor returns the colour of a node's state.
+func stateColor(n telemetry.Node) vector.Color {
+	stopped := n.Phase != engine.PhaseRunning && n.Health != telemetry.HealthCompleted
+	if stopped || n.Health == telemetry.HealthDown || n.Health == telemetry.HealthFailing {
+		return vector.Bad
+	}
+	return vector.Ink
+}
+
+// drawMatrix draws a topology that has too many links for lines.
+func drawMatrix(
+	title string, nodes map[string]telemetry.Node, edges []edge, colors map[string]vector.Color,
+) *vector.Scene {
+	var rows []matrix.Node
+	for _, name := range slices.Sorted(maps.Keys(nodes)) {
+		rows = append(rows, matrix.Node{Name: name, Color: cmp.Or(colors[name], stateColor(nodes[name]))})
+	}
+	var squares []matrix.Link
+	for _, e := range edges {
+		about := fmt.Sprintf("%s to %s: %s", e.from, e.to, cmp.Or(e.label(), "idle"))
+		squares = append(squares, matrix.Link{From: e.from, To: e.to, About: about, Color: e.color(colors)})
+	}
+	return matrix.Draw(title, rows, squares)
 }
 
 // sides returns the points at which a route leaves and enters the columns of boxes. The picture connects them with curves,
@@ -140,7 +184,12 @@ func drawHead(s *vector.Scene, path []vector.Point, color vector.Color, pulled b
 
 // drawTopology draws the frames and the links, then their labels, then the nodes.
 func drawTopology(title string, nodes map[string]telemetry.Node, edges []edge, colors map[string]vector.Color) *vector.Scene {
-	plan := arrange(nodes, edges)
+	boxes, lines := graphOf(nodes, edges)
+	if layout.Tangled(boxes, lines) {
+		return drawMatrix(title, nodes, edges, colors)
+	}
+
+	plan := arrange(boxes, lines)
 	corner := pixel(plan.W+1, plan.H+2)
 	s := vector.New(max(chartWidth, corner.X), corner.Y, "Topology")
 	s.Bold(vector.Point{X: 0, Y: 14}, title, 13, vector.Ink, vector.Start)
@@ -161,16 +210,9 @@ func drawTopology(title string, nodes map[string]telemetry.Node, edges []edge, c
 		for k := 0; k+1 < len(through); k += 2 {
 			path = append(path, bend(through[k], through[k+1])...)
 		}
-		style := vector.Style{Stroke: vector.Series1, Width: 1 + 3*math.Sqrt(e.bytes/most)}
-		color, colored := colors[e.from+"->"+e.to]
-		switch {
-		case colored:
-			style.Stroke = color
-		case e.faulted:
-			style.Stroke = vector.Fault
-		case e.label() == "":
-			style.Stroke, style.Dashed = vector.Faint, true
-		}
+		style := vector.Style{Stroke: e.color(colors), Width: 1 + 3*math.Sqrt(e.bytes/most)}
+		_, colored := colors[e.from+"->"+e.to]
+		style.Dashed = !colored && !e.faulted && e.label() == ""
 		s.Line(path, style)
 		drawHead(s, path, style.Stroke, e.pulled)
 	}
@@ -191,11 +233,7 @@ func drawTopology(title string, nodes map[string]telemetry.Node, edges []edge, c
 	}
 	for _, box := range plan.Boxes {
 		name, n, p := box.ID, nodes[box.ID], pixel(box.X, box.Y)
-		stroke := vector.Ink
-		if n.Phase != engine.PhaseRunning && n.Health != telemetry.HealthCompleted || n.Health == telemetry.HealthDown || n.Health == telemetry.HealthFailing {
-			stroke = vector.Bad
-		}
-		width := 1.2
+		stroke, width := stateColor(n), 1.2
 		if color, colored := colors[name]; colored {
 			stroke, width = color, 2.5
 		}

@@ -24,7 +24,7 @@ func TestEveryLinkJoinsItsNodesAndRunsBehindNoOther(t *testing.T) {
 			s.Links = append(s.Links, telemetry.Link{From: fmt.Sprint(ends[0]), To: fmt.Sprint(ends[1])})
 		}
 		nodes, edges := gather([]telemetry.Snapshot{s})
-		plan := arrange(nodes, edges)
+		plan := arrange(graphOf(nodes, edges))
 		for i, e := range edges {
 			points := sides(plan, plan.Routes[i])
 			require.Zero(t, len(points)%2, "each curve has two ends")
@@ -102,4 +102,17 @@ func TestALongPipelineStaysLegibleOnThePage(t *testing.T) {
 	require.NoError(t, err)
 	require.Regexp(t, `^<div class="wide" style="--width:1\d{3}px"><svg`, string(v.pictures["topology"]))
 	require.NotContains(t, string(v.pictures["topology"]), ">host<", "its links were never used")
+}
+
+func TestATopologyWithTooManyLinksIsAMatrix(t *testing.T) {
+	const services = 60
+	var s telemetry.Snapshot
+	for i := range services * services {
+		s.Links = append(s.Links, telemetry.Link{From: fmt.Sprint("s", i/services), To: fmt.Sprint("s", i%services)})
+	}
+
+	var svg strings.Builder
+	require.NoError(t, Topology("", s, nil).SVG(&svg))
+	require.Equal(t, services*(services-1), strings.Count(svg.String(), ": idle<"))
+	require.Less(t, svg.Len(), 1<<20)
 }

@@ -8,6 +8,7 @@ package blueprint
 
 import (
 	"fmt"
+	"image"
 	"io"
 	"regexp"
 	"slices"
@@ -18,7 +19,9 @@ import (
 	"github.com/ddsctl/ddsctl/labs/export"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/layout"
+	"github.com/ddsctl/ddsctl/lib/draw/matrix"
 	"github.com/ddsctl/ddsctl/lib/draw/svg"
+	"github.com/ddsctl/ddsctl/lib/draw/vector"
 )
 
 // Sizes in pixels of a cell in the layout's grid, and of its contents.
@@ -59,9 +62,13 @@ var (
 
 const pulledLegend = "hollow arrowhead: pulled by the receiver"
 
-// Draw writes the image to w.
+// Draw writes the image to w. A graph with too many links to follow becomes a matrix.
 func Draw(w io.Writer, g export.Graph) error {
 	nodes, edges, links := parts(g)
+	if layout.Tangled(nodes, edges) {
+		return drawMatrix(w, g)
+	}
+
 	plan := layout.Arrange(nodes, edges, layout.Options{Label: labelWidth, RowGap: rowGap})
 	width, height := plan.W*cellW+2*margin, plan.H*cellH+2*margin+titleH
 	pulls := slices.ContainsFunc(g.Links, func(l export.Link) bool { return l.Pull })
@@ -86,6 +93,22 @@ func Draw(w io.Writer, g export.Graph) error {
 		d.box(box, g.Nodes[i])
 	}
 	return d.out.Write(w)
+}
+
+func drawMatrix(w io.Writer, g export.Graph) error {
+	var nodes []matrix.Node
+	for _, n := range g.Nodes {
+		nodes = append(nodes, matrix.Node{Name: n.Name, Label: n.Heading()})
+	}
+	var links []matrix.Link
+	for _, l := range g.Links {
+		links = append(links, matrix.Link{From: l.From, To: l.To, About: tooltip(l), Color: vector.Series1})
+	}
+	return matrix.Draw(g.Title, nodes, links).File(w)
+}
+
+func tooltip(l export.Link) string {
+	return strings.TrimSpace(fmt.Sprintf("%s to %s: %s", l.From, l.To, l.Label()))
 }
 
 // parts returns the nodes and edges for the layout. Several links between two nodes become one edge.
@@ -163,34 +186,57 @@ func (d *drawing) box(b layout.Box, n export.Node) {
 // cut shortens a text to a number of columns.
 func cut(text string, columns int) string { return displaywidth.TruncateString(text, columns, "…") }
 
-// link draws a route cell by cell, from the middle of each cell to the sides at which the route continues.
+// link draws a route with its arrowhead.
 func (d *drawing) link(r layout.Route, links []export.Link) {
 	if len(r.Steps) == 0 {
 		return
 	}
-	sides := map[cell.Direction][2]float64{cell.North: {0, -half}, cell.East: {half, 0}, cell.South: {0, half}, cell.West: {-half, 0}}
-	var path strings.Builder
-	for _, step := range append(r.Steps[:len(r.Steps):len(r.Steps)], r.Head) {
-		x, y := float64(step.X)+half, float64(step.Y)+half
-		for _, direction := range []cell.Direction{cell.North, cell.East, cell.South, cell.West} {
-			if step.Arms.Of(direction) == cell.None {
-				continue
-			}
-			fromX, fromY := at(x, y)
-			toX, toY := at(x+sides[direction][0], y+sides[direction][1])
-			fmt.Fprintf(&path, "M%d %dL%d %d", fromX, fromY, toX, toY)
-		}
-	}
 	var words []string
 	for _, l := range links {
-		words = append(words, strings.TrimSpace(fmt.Sprintf("%s to %s: %s", l.From, l.To, l.Label())))
+		words = append(words, tooltip(l))
 	}
-	d.out.Titled("path", strings.Join(words, "\n"), svg.Class("link"), svg.Set("d", path.String()))
+	d.out.Titled("path", strings.Join(words, "\n"), svg.Class("link"), svg.Set("d", pathOf(r)))
 	class := "head pulled"
 	if slices.ContainsFunc(links, func(l export.Link) bool { return !l.Pull }) {
 		class = "head"
 	}
 	d.head(r, class)
+}
+
+// pathOf returns the path through the cells of a route, with one line for each straight part.
+func pathOf(r layout.Route) string {
+	var across, along []image.Rectangle // lines, which have no area
+	for _, step := range slices.Concat(r.Steps, []layout.Step{r.Head}) {
+		x, y := float64(step.X)+half, float64(step.Y)+half
+		arm := func(d cell.Direction) float64 {
+			if step.Arms.Of(d) == cell.None {
+				return 0
+			}
+			return half
+		}
+		across = extended(across, image.Pt(at(x-arm(cell.West), y)), image.Pt(at(x+arm(cell.East), y)))
+		along = extended(along, image.Pt(at(x, y-arm(cell.North))), image.Pt(at(x, y+arm(cell.South))))
+	}
+
+	var path strings.Builder
+	for _, l := range slices.Concat(across, along) {
+		fmt.Fprintf(&path, "M%d %dL%d %d", l.Min.X, l.Min.Y, l.Max.X, l.Max.Y)
+	}
+	return path.String()
+}
+
+// extended adds a piece to the last line if it continues that, or else as a new line.
+func extended(lines []image.Rectangle, from, to image.Point) []image.Rectangle {
+	switch last := len(lines) - 1; {
+	case from == to:
+	case last >= 0 && lines[last].Max == from:
+		lines[last].Max = to
+	case last >= 0 && lines[last].Min == to:
+		lines[last].Min = from
+	default:
+		lines = append(lines, image.Rectangle{Min: from, Max: to})
+	}
+	return lines
 }
 
 // labels writes the ports of links above their lines. Lines that share a path share a label.
