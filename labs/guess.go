@@ -114,6 +114,9 @@ func (l *Lab) kindOf(service string) string { return l.Service(service).Kind }
 type FoundLink struct {
 	format.Link
 	Why string `json:"why"`
+	// Shared is set if the link is only guessed from a block of addresses that many services get. Pictures leave it out
+	// until it carries traffic.
+	Shared bool `json:"shared,omitempty"`
 }
 
 // FoundLinks returns the links of Links with their sources: lab.yaml, or published ports, the environment, commands and
@@ -124,7 +127,7 @@ func (l *Lab) FoundLinks() []FoundLink {
 	}
 	found := make([]FoundLink, len(l.Format.Links))
 	for i, link := range l.Format.Links {
-		found[i] = FoundLink{link, "from " + FormatFile}
+		found[i] = FoundLink{Link: link, Why: "from " + FormatFile}
 	}
 	return found
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/export/internal/manifest"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/draw/layout"
+	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
 // Format is an output format.
@@ -37,7 +38,7 @@ func Formats() []Format { return []Format{Compose, Kubernetes, Mermaid, Dot} }
 type Result struct {
 	Text  []byte
 	Lost  []string // the restrictions of the lab that the format cannot express
-	Steps []string // how to provide the images, and how to reach private ports
+	Steps []string // how to provide the images, reach private ports, or complete a picture
 }
 
 // Of returns the lab in the given format.
@@ -49,9 +50,11 @@ func Of(lab *labs.Lab, as Format) (Result, error) {
 		result, err := manifest.Of(lab)
 		return Result(result), err
 	case Mermaid:
-		return Result{Text: []byte(mermaid(GraphOf(lab)))}, nil
+		g := GraphOf(lab)
+		return Result{Text: []byte(mermaid(g)), Steps: g.Notes()}, nil
 	case Dot:
-		return Result{Text: []byte(dot(GraphOf(lab)))}, nil
+		g := GraphOf(lab)
+		return Result{Text: []byte(dot(g)), Steps: g.Notes()}, nil
 	}
 	return Result{}, fmt.Errorf("there is no format %q; use one of %v", as, Formats())
 }
@@ -77,6 +80,17 @@ type Graph struct {
 	Title string
 	Nodes []Node
 	Links []Link
+	// Omitted is the number of links that are left out because they are only guessed from a shared block of addresses.
+	Omitted int
+}
+
+// Notes returns what the reader of a picture has to know about it.
+func (g Graph) Notes() []string {
+	if g.Omitted == 0 {
+		return nil
+	}
+	return []string{"the picture leaves out " + plural.Count(g.Omitted, "link") + " that only a shared block of " +
+		"addresses suggests; to draw links, name them in depends_on or in lab.yaml"}
 }
 
 // GraphOf returns the topology of a lab. It replaces replicas in links with their service, and removes duplicate links.
@@ -92,8 +106,12 @@ func GraphOf(lab *labs.Lab) Graph {
 	}
 	var outside []string
 	seen := map[Link]bool{}
-	for _, link := range lab.Links() {
-		l := Link{From: end(link.From), To: end(link.To), Words: link.Label, Port: portOf(link), Pull: link.Pull}
+	for _, link := range lab.FoundLinks() {
+		if link.Shared {
+			g.Omitted++
+			continue
+		}
+		l := Link{From: end(link.From), To: end(link.To), Words: link.Label, Port: portOf(link.Link), Pull: link.Pull}
 		for _, name := range []string{l.From, l.To} {
 			if !isService(name) && !slices.Contains(outside, name) {
 				outside = append(outside, name)

@@ -40,7 +40,10 @@ func (d Declaration) Missing(existing []telemetry.Node) *telemetry.Missing {
 		return nil
 	}
 	all := slices.Concat(existing, missing.Nodes)
-	for _, l := range d.lab.Links() {
+	for _, l := range d.lab.FoundLinks() {
+		if l.Shared {
+			continue
+		}
 		for _, from := range named(all, l.From) {
 			for _, to := range named(all, l.To) {
 				if from.Health == telemetry.HealthMissing || to.Health == telemetry.HealthMissing {

@@ -54,8 +54,13 @@ func (l *Lab) watching() collect.Options {
 			options.Components[name] = c
 		}
 	}
-	for _, link := range l.Definition.Links() {
-		options.About.Links = append(options.About.Links, assemble.Link{From: link.From, To: link.To, Port: link.Port, Protocol: link.Protocol})
+	for _, link := range l.Definition.FoundLinks() {
+		expected := assemble.Link{From: link.From, To: link.To, Port: link.Port, Protocol: link.Protocol}
+		if link.Shared {
+			options.About.Possible = append(options.About.Possible, expected)
+		} else {
+			options.About.Links = append(options.About.Links, expected)
+		}
 	}
 	options.About.Diagram = diagram.Of(l.Definition)
 	options.Routes = routesOf(l.Definition)

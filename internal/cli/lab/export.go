@@ -42,7 +42,7 @@ same lab always gives the same output.
                at the top lists the differences from Compose
   mermaid      a flowchart that GitHub and GitLab render
   dot          a graph for Graphviz
-  svg          an image of the topology
+  svg          an image of the topology; a matrix if it has too many links
 
 A port on 127.0.0.1 stays private, and ddsctl's own images are never pulled.
 Standard error says how to reach such ports and how to provide the images. It
@@ -77,7 +77,11 @@ func labExport(ctx context.Context, ws *workspace.Workspace, o workspace.Source,
 		return err
 	}
 	if as == formatSVG {
-		return blueprint.Draw(ws.Stdout, export.GraphOf(lab))
+		graph := export.GraphOf(lab)
+		for _, note := range graph.Notes() {
+			ws.Say("note: %s", note)
+		}
+		return blueprint.Draw(ws.Stdout, graph)
 	}
 	result, err := export.Of(lab, export.Format(as))
 	if err != nil {

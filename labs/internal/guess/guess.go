@@ -158,28 +158,33 @@ func (g *guesser) services() {
 type Link struct {
 	format.Link
 	Why string
+	// Shared is set if the only reason is a block of addresses that many services get, whether they use them or not.
+	Shared bool
 }
 
 // Links returns the links that published ports, the environment, commands and depends_on suggest.
 func Links(project *types.Project, kindOf func(service string) string) []Link {
 	g := &guesser{project: project, kindOf: kindOf}
 	var links []Link
-	seen := map[[2]string]bool{}
-	add := func(link format.Link, why string) {
+	index := map[[2]string]int{}
+	add := func(link Link) {
 		ends := [2]string{link.From, link.To}
-		if link.From == link.To || seen[ends] {
-			return
+		switch i, seen := index[ends]; {
+		case link.From == link.To:
+		case seen:
+			links[i].Shared = links[i].Shared && link.Shared
+		default:
+			index[ends], links = len(links), append(links, link)
 		}
-		seen[ends] = true
-		links = append(links, Link{link, why})
 	}
+
 	for _, name := range g.names() {
 		if ports := g.project.Services[name].Ports; len(ports) > 0 {
 			link := format.Link{From: format.HostName, To: name, Port: uint16(ports[0].Target)}
 			if ports[0].Protocol == "udp" {
 				link.Protocol = "udp"
 			}
-			add(link, "the service publishes a port")
+			add(Link{Link: link, Why: "the service publishes a port"})
 		}
 	}
 	for _, name := range g.names() {
@@ -187,19 +192,13 @@ func Links(project *types.Project, kindOf func(service string) string) []Link {
 			break
 		}
 		s := g.project.Services[name]
-		for _, variable := range slices.Sorted(maps.Keys(s.Environment)) {
-			if value := s.Environment[variable]; value != nil {
-				for _, to := range g.mentioned(*value) {
-					if to.explicit || !namesAccount.MatchString(variable) {
-						add(format.Link{From: name, To: to.service, Port: to.port}, "named in "+variable)
-					}
-				}
-			}
+		for _, link := range g.environmentLinks(name) {
+			add(link)
 		}
 		for _, word := range slices.Concat(s.Entrypoint, s.Command) {
 			for _, to := range g.mentioned(word) {
 				if to.explicit {
-					add(format.Link{From: name, To: to.service, Port: to.port}, "named in its command")
+					add(Link{Link: format.Link{From: name, To: to.service, Port: to.port}, Why: "named in its command"})
 				}
 			}
 		}
@@ -209,8 +208,43 @@ func Links(project *types.Project, kindOf func(service string) string) []Link {
 				if ports := g.ports(other); len(ports) == 1 {
 					link.Port = ports[0]
 				}
-				add(link, "from depends_on")
+				add(Link{Link: link, Why: "from depends_on"})
 			}
+		}
+	}
+	return links
+}
+
+// minSharedAddresses is the number of variables from which addresses are a block. A database and a cache in a common
+// .env file are not one.
+const minSharedAddresses = 5
+
+// environmentLinks returns the links to the services that a service's variables name. A variable that the named service
+// has too is not meant for one caller: it is part of a shared block, if there are enough of that kind.
+func (g *guesser) environmentLinks(name string) (links []Link) {
+	environment, common := g.project.Services[name].Environment, map[string]bool{}
+	for _, variable := range slices.Sorted(maps.Keys(environment)) {
+		value := environment[variable]
+		if value == nil {
+			continue
+		}
+		for _, to := range g.mentioned(*value) {
+			if !to.explicit && namesAccount.MatchString(variable) {
+				continue
+			}
+			own := g.project.Services[to.service].Environment[variable]
+			shared := own != nil && *own == *value
+			if shared {
+				common[variable] = true
+			}
+			link := format.Link{From: name, To: to.service, Port: to.port}
+			links = append(links, Link{Link: link, Why: "named in " + variable, Shared: shared})
+		}
+	}
+
+	if len(common) < minSharedAddresses {
+		for i := range links {
+			links[i].Shared = false
 		}
 	}
 	return links

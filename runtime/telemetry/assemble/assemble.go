@@ -33,6 +33,7 @@ type About struct {
 	Lab, Project string
 	Services     map[string]Service // by the name of the Compose service
 	Links        []Link
+	Possible     []Link // like Links, but not in a Snapshot until they have carried traffic
 	Diagram      Diagram
 	Series       bool // whether nodes get their Series
 }

@@ -386,3 +386,13 @@ func TestALinkThatWasCountedUnderOutdatedNamesDisappears(t *testing.T) {
 	require.Len(t, s.Links, 1)
 	require.Equal(t, "client", s.Links[0].From)
 }
+
+func TestAPossibleLinkAppearsWithItsFirstTraffic(t *testing.T) {
+	possible := About{Possible: about.Links}
+	a := New(possible, DefaultWindow)
+	require.Empty(t, a.Next(Inputs{Time: at(0), State: state(), Counters: counted(0, begin)}).Links)
+
+	links := a.Next(Inputs{Time: at(1), State: state(), Counters: counted(1, begin, carried(toProxy, 100, 0))}).Links
+	require.Len(t, links, 1)
+	require.True(t, links[0].Declared && links[0].Observed)
+}

@@ -106,18 +106,7 @@ func (a *Assembler) linksOf(t wire.Topology, nodes []telemetry.Node, in Inputs) 
 	links = a.withRequests(links, func(name string) bool {
 		return exists(name) || slices.ContainsFunc(nodes, func(n telemetry.Node) bool { return n.Name == name })
 	})
-	for _, d := range a.declared(t) {
-		found := false
-		for i := range links {
-			l := &links[i]
-			if l.From == d.From && l.To == d.To && d.hasPortOf(*l) {
-				l.Declared, found = true, true
-			}
-		}
-		if !found {
-			links = append(links, telemetry.Link{From: d.From, To: d.To, Port: d.Port, Protocol: d.Protocol, Declared: true})
-		}
-	}
+	links = a.withDeclared(links, t)
 	for i := range links {
 		for _, s := range in.States {
 			if !fault.IsHidden(s.ID) && touches(t, s.Fault, links[i].From, links[i].To) {
@@ -143,11 +132,41 @@ func (f *flow) told() telemetry.LinkFlow {
 	return told
 }
 
-// declared returns the declared links between nodes. A service stands for all its replicas.
-func (a *Assembler) declared(t wire.Topology) []Link {
+// withDeclared marks the measured links that the lab expects, and adds the expected ones that are silent.
+func (a *Assembler) withDeclared(links []telemetry.Link, t wire.Topology) []telemetry.Link {
+	between := map[[2]string][]int{}
+	for i, l := range links {
+		ends := [2]string{l.From, l.To}
+		between[ends] = append(between[ends], i)
+	}
+	mark := func(d Link) (found bool) {
+		for _, i := range between[[2]string{d.From, d.To}] {
+			if d.hasPortOf(links[i]) {
+				links[i].Declared, found = true, true
+			}
+		}
+		return found
+	}
+
+	for _, d := range expand(a.about.Possible, t) {
+		mark(d)
+	}
+	for _, d := range expand(a.about.Links, t) {
+		if !mark(d) {
+			ends := [2]string{d.From, d.To}
+			between[ends] = append(between[ends], len(links))
+			silent := telemetry.Link{From: d.From, To: d.To, Port: d.Port, Protocol: d.Protocol, Declared: true}
+			links = append(links, silent)
+		}
+	}
+	return links
+}
+
+// expand returns the links between nodes that declared links stand for. A service stands for all its replicas.
+func expand(links []Link, t wire.Topology) []Link {
 	var all []Link
-	seen := map[Link]bool{}
-	for _, d := range a.about.Links {
+	seen := make(map[Link]bool, len(links))
+	for _, d := range links {
 		from, err := t.Expand([]string{d.From})
 		to, other := t.Expand([]string{d.To})
 		if err != nil || other != nil {
