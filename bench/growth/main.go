@@ -42,7 +42,7 @@ type row struct {
 	prepare func(in *input) (command, error)
 }
 
-func allRows() []row { return slices.Concat(projectRows, scenarioRows, classRows) }
+func allRows() []row { return slices.Concat(projectRows, scenarioRows, classRows, topologyRows) }
 
 type options struct {
 	ddsctl     string

@@ -49,6 +49,27 @@ type opened struct {
 	io.Closer
 }
 
+// Append returns a compressor that passes each Write on to w at once, so that a file that is cut off loses only the
+// last one. Close ends the stream, and leaves w open.
+func Append(w io.Writer) (io.WriteCloser, error) {
+	const window = 1 << 20 // a larger one costs memory, and gains little
+	compressor, err := zstd.NewWriter(w, zstd.WithEncoderConcurrency(1), zstd.WithWindowSize(window))
+	if err != nil {
+		return nil, err
+	}
+	return flushing{compressor}, nil
+}
+
+type flushing struct{ *zstd.Encoder }
+
+func (f flushing) Write(p []byte) (int, error) {
+	n, err := f.Encoder.Write(p)
+	if err != nil {
+		return n, err
+	}
+	return n, f.Flush()
+}
+
 // Write calls write with w, or with a compressor in front of w if the file's name has the Extension.
 func Write(name string, w io.Writer, write func(io.Writer) error) error {
 	if filepath.Ext(name) != Extension {

@@ -30,7 +30,7 @@ func Standings(records []wire.Record, states []wire.State) []telemetry.Fault {
 func ofState(s wire.State) telemetry.Fault {
 	return telemetry.Fault{ID: s.ID, Kind: linkKind(s.Fault), Target: s.Fault.Target(), Nodes: s.Nodes, Detail: s.Detail(), Start: s.Start,
 		Expires: s.Expires, Backstop: s.Fault.Backstop, Verified: string(cmp.Or(s.Verified, wire.Unknown)),
-		Hits: s.Hits.Count, Held: s.Hits.Held, Caller: s.Hits.Caller, Refused: s.Hits.Refused}
+		Hits: s.Hits.Count, Held: s.Hits.Held, Caller: s.Hits.Caller, Refused: s.Hits.Refused, Brief: s.Fault.Brief()}
 }
 
 func ofRecord(r wire.Record, u undo) telemetry.Fault {

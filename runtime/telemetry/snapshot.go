@@ -239,6 +239,7 @@ type Fault struct {
 	Target  string     `json:"target"`           // as a user would write it: redis-2, twemproxy->redis-2, a,b|c,d
 	Nodes   []string   `json:"nodes,omitempty"`  // the affected nodes
 	Detail  string     `json:"detail,omitempty"` // 100ms ±10ms, 10 %, 10 Mbit/s
+	Brief   string     `json:"brief,omitempty"`  // 100ms: a shorter form of Detail, if there is one
 	Start   time.Time  `json:"start"`
 	Expires *time.Time `json:"expires,omitempty"` // nil means until it is healed
 	// Backstop means that a step of a lesson, a check or a scenario will heal the fault. It only lasts until Expires if

@@ -262,6 +262,14 @@ func (f Fault) Detail() string {
 	return strings.Join(words, ", ")
 }
 
+// Brief returns the mean of a delay with jitter, for a label that has no room for Detail. It is "" for other faults.
+func (f Fault) Brief() string {
+	if f.Kind != Delay || f.Jitter <= 0 {
+		return ""
+	}
+	return f.Delay.String()
+}
+
 func (f Fault) strength() string {
 	switch f.Kind {
 	case Delay:

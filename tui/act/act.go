@@ -28,12 +28,21 @@ type Act struct {
 	Undo []string
 	// Faults is set if the action injects a fault.
 	Faults bool
+	// Choice describes the fault for a menu. It is zero for other actions, and for the command lines of guides.
+	Choice Choice
 	// Terminal is set if the command needs a terminal of its own.
 	Terminal bool
 	// Incomplete is set if the user has to complete the command line before it can run.
 	Incomplete bool
 	// Line is a command line for a shell, from a guide. It replaces Args.
 	Line string
+}
+
+// Choice is a fault as a menu offers it.
+type Choice struct {
+	Kind  string
+	Label string // the kind and the target, without parameters
+	About string // what it does
 }
 
 // Command returns the action as a shell command.
@@ -78,7 +87,17 @@ func (l Lab) placed(command []string, rest ...string) []string {
 // Fault injects a fault into targets.
 func (l Lab) Fault(kind string, targets []string, params ...string) Act {
 	args := l.placed([]string{"fault", "inject", kind}, targets...)
-	return Act{Title: kind + " " + strings.Join(targets, " "), Args: append(args, params...), Faults: true}
+	title := kind + " " + strings.Join(targets, " ")
+
+	values, others := map[string]string{}, ""
+	for pair := range slices.Chunk(params, 2) {
+		values[strings.TrimPrefix(pair[0], "--")] = pair[len(pair)-1]
+	}
+	if len(targets) > 0 {
+		others = targets[len(targets)-1]
+	}
+	choice := Choice{Kind: kind, Label: title, About: fault.DescribeKind(kind, others, values)}
+	return Act{Title: title, Args: append(args, params...), Faults: true, Choice: choice}
 }
 
 // Heal heals a fault.
@@ -157,9 +176,9 @@ func (l Lab) Down() Act {
 
 // Faults returns the faults that can be injected into a node and its links, the busiest link first.
 func (l Lab) Faults(node string, links []telemetry.Link) []Act {
-	links = slices.SortedStableFunc(slices.Values(links), func(a, b telemetry.Link) int {
-		return slices.Compare(usage(b), usage(a))
-	})
+	ofOthers := func(l telemetry.Link) bool { return l.From != node && l.To != node }
+	links = slices.DeleteFunc(slices.Clone(links), ofOthers)
+	slices.SortStableFunc(links, func(a, b telemetry.Link) int { return slices.Compare(usage(b), usage(a)) })
 
 	var out []Act
 	for _, kind := range fault.Kinds() {
@@ -176,9 +195,7 @@ func (l Lab) Faults(node string, links []telemetry.Link) []Act {
 			out = append(out, l.partition(node, links)...)
 		case help.Name == string(wire.Request):
 			for _, link := range links {
-				if link.From == node || link.To == node {
-					out = appendNew(out, l.requestFaults(help, link))
-				}
+				out = appendNew(out, l.requestFaults(help, link))
 			}
 		case help.Name == "isolate":
 			out = append(out, l.kind(help, node)...)
@@ -227,6 +244,7 @@ func (l Lab) partition(node string, links []telemetry.Link) []Act {
 	slices.Sort(peers)
 	a := l.Fault("partition", []string{node, strings.Join(slices.Compact(peers), ",")})
 	a.Title = "partition " + node
+	a.Choice.Label = a.Title
 	return []Act{a}
 }
 

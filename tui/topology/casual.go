@@ -33,8 +33,11 @@ func (u *usage) note(now time.Time) {
 // findCasual marks the links that are hardly used, between nodes whose links lab.yaml declares. It reports whether that
 // has changed. The links of other projects are only guessed, so all that are seen there belong to the picture.
 func (m *Memory) findCasual() (changed bool) {
-	described := map[string]bool{}
+	described, families := map[string]bool{}, map[linkName]bool{}
 	for _, l := range m.links {
+		if l.declared {
+			families[betweenFamilies(l)] = true
+		}
 		for _, end := range []string{l.from, l.to} {
 			if n := m.nodes[end]; l.declared && n != nil && n.Role != "" {
 				described[end] = true
@@ -55,7 +58,7 @@ func (m *Memory) findCasual() (changed bool) {
 		u := &l.activity
 		u.regular = u.regular || u.usage.total >= steadyTime || len(l.faults) > 0
 		casual := !l.declared && !u.regular && callers[l.from] && described[l.to] &&
-			!m.betweenPeers(l) && !m.ofFurtherReplica(l)
+			!m.betweenPeers(l) && !ofFurtherReplica(l, families)
 		if casual != u.casual {
 			u.casual, changed = casual, true
 		}
@@ -74,18 +77,9 @@ func (m *Memory) betweenPeers(l *link) bool {
 
 // ofFurtherReplica reports whether a link repeats a declared one for another replica of its caller or server. Variants
 // add such replicas, and cannot declare their links.
-func (m *Memory) ofFurtherReplica(l *link) bool {
+func ofFurtherReplica(l *link, declared map[linkName]bool) bool {
 	families := betweenFamilies(l)
-	if families.from == families.to { // betweenPeers decides
-		return false
-	}
-
-	for _, other := range m.links {
-		if other.declared && betweenFamilies(other) == families {
-			return true
-		}
-	}
-	return false
+	return families.from != families.to && declared[families] // otherwise betweenPeers decides
 }
 
 // betweenFamilies returns the name of a link without the numbers of replicas.

@@ -12,6 +12,7 @@ type content struct {
 	nodes  []*node
 	links  []*link
 	topics bool // whether some of the nodes are topics
+	star   bool // all links meet in one node, so the picture is not rearranged to make it fit
 }
 
 // seeDiagram notes which nodes share a machine or have finished, and which links are pulled. It reports whether any of
@@ -45,7 +46,7 @@ func (m *Memory) seeDiagram(s telemetry.Snapshot) (changed bool) {
 // drawn returns the whole picture. It leaves out finished set-up containers, unless there is nothing else.
 func (m *Memory) drawn() content {
 	nodes, links := m.withTopics()
-	all := content{nodes, links, len(m.topics) > 0}
+	all := content{nodes: nodes, links: links, topics: len(m.topics) > 0}
 	if working := all.keep(func(n *node) bool { return !n.finished }); working.containers() > 0 {
 		return working
 	}

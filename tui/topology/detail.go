@@ -240,15 +240,10 @@ func (p *planner) legible(c choice) bool { return p.names(c) == min(p.longest, u
 // best returns the choice among all shapes, with comforts.
 func (p *planner) best(w, h int) choice {
 	best := p.choose(shape{bands: 1}, w, h)
-	if sink := p.memory.sink(p.content); sink.node != nil && (best.label == 0 || best.height < 3) {
-		best = p.choose(shape{bands: 1, aside: sink}, w, h)
+	if !p.content.star {
+		best = p.rearranged(best, w, h)
 	}
-	for bands := 2; bands <= maxBands && (p.content.topics || !p.legible(best)); bands++ {
-		other := p.choose(shape{bands: bands, aside: best.aside}, w, h)
-		if p.content.topics && other.merit() > best.merit() || !p.content.topics && p.names(other) > p.names(best) {
-			best = other
-		}
-	}
+
 	var wider []widths
 	switch {
 	case best.essential == len(p.essentials)-1:
@@ -260,6 +255,20 @@ func (p *planner) best(w, h int) choice {
 		if p.draft(best.shape, best.loose).fits(size{comfort, best.heights}, w, h) {
 			best.widths = comfort
 			break
+		}
+	}
+	return best
+}
+
+// rearranged returns the choice for another shape, if that shows more.
+func (p *planner) rearranged(best choice, w, h int) choice {
+	if sink := p.memory.sink(p.content); sink.node != nil && (best.label == 0 || best.height < 3) {
+		best = p.choose(shape{bands: 1, aside: sink}, w, h)
+	}
+	for bands := 2; bands <= maxBands && (p.content.topics || !p.legible(best)); bands++ {
+		other := p.choose(shape{bands: bands, aside: best.aside}, w, h)
+		if p.content.topics && other.merit() > best.merit() || !p.content.topics && p.names(other) > p.names(best) {
+			best = other
 		}
 	}
 	return best

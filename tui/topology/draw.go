@@ -25,9 +25,10 @@ type Picture struct {
 	Spark func(node string) []float64
 }
 
-// Draw draws the topology into a region.
+// Draw draws the topology into a region. Of a project that is too large for it, it draws a list of the nodes, and the
+// selected one with its neighbours.
 func (v *View) Draw(r cell.Region, p Picture) {
-	v.last = r.Place()
+	v.whole, v.last = r.Place(), r.Place()
 	clear(v.members)
 	if r.W < 1 || r.H < 1 {
 		return
@@ -36,7 +37,14 @@ func (v *View) Draw(r cell.Region, p Picture) {
 		r.Center(0, r.H/2, r.W, "waiting for the first data", cell.In(cell.Dim))
 		return
 	}
+
 	v.scene, v.key = v.sceneFor(r.W, r.H)
+	if v.scene == nil {
+		r = v.drawList(r, p)
+		v.last = r.Place()
+		v.scene, v.key = v.closeUpFor(r.W, r.H)
+	}
+
 	v.frame(r.W, r.H)
 	world := r.Shift(-v.ox, -v.oy, v.scene.plan.W, v.scene.plan.H)
 	for i := range v.scene.items {
@@ -54,7 +62,7 @@ func (v *View) Fits(width, height int) bool {
 		return false
 	}
 	s, _ := v.sceneFor(width, height)
-	return s.plan.W <= width && s.plan.H <= height
+	return s != nil && s.plan.W <= width && s.plan.H <= height
 }
 
 // drawEdges shows in which directions the topology continues outside the window.

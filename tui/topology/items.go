@@ -42,17 +42,19 @@ func (it *item) matches(filter string) bool {
 
 // scene is a layout together with the boxes and links that it contains.
 type scene struct {
-	plan    layout.Plan
-	items   []*item
-	byID    map[string]int // index of each box
-	of      map[string]int // index of the box that contains a node
-	size    size
-	routes  []*bundle // in the order of plan.Routes
-	folds   map[string]bool
-	omitted int              // nodes that are left out for lack of room
-	taken   []bool           // the cells that boxes, lines, frames and labels need; set together with room
-	room    map[[2]int]*slot // for labels; nil until it is needed
-	kinds   map[[2]int]int   // nil until it is needed
+	plan       layout.Plan
+	items      []*item
+	byID       map[string]int // index of each box
+	of         map[string]int // index of the box that contains a node
+	size       size
+	routes     []*bundle // in the order of plan.Routes
+	folds      map[string]bool
+	centre     string           // the node whose neighbours it shows, or "" if it shows the whole picture
+	neighbours int              // those that are left out for lack of room
+	omitted    int              // nodes that are left out for lack of room
+	taken      []bool           // the cells that boxes, lines, frames and labels need; set together with room
+	room       map[[2]int]*slot // for labels; nil until it is needed
+	kinds      map[[2]int]int   // nil until it is needed
 }
 
 // bundle contains the links that share a route.

@@ -1,6 +1,7 @@
 package topology
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -152,7 +153,7 @@ func (s *stroke) faultTexts() []string {
 	if s.hurt < s.links { // the line also represents links without a fault
 		of = fmt.Sprintf(" %d/%d", s.hurt, s.links)
 	}
-	detail, _, _ := strings.Cut(f.Detail, " ±")
+	detail := cmp.Or(f.Brief, f.Detail)
 	if detail == "" && sign == string(FaultSymbol("cut")) { // a cross alone would look like errors
 		return []string{sign + " " + f.Kind + of, sign + " cut" + of, sign + of, sign}
 	}

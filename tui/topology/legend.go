@@ -6,11 +6,26 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
 // legends returns what the reader needs to know about the picture, from long to short, or nothing.
-func (s *scene) legends() []string {
+func (v *View) legends() []string {
 	var long, short []string
+	s := v.scene
+	switch {
+	case s.neighbours > 0:
+		long = append(long, plural.Count(s.neighbours, "more neighbour")+" of "+s.centre+" not shown")
+		short = append(short, plural.Count(s.neighbours, "more neighbour"))
+	case s.centre != "" && len(s.routes) == 0:
+		long, short = append(long, "no links seen to or from "+s.centre), append(short, "no links seen")
+	case s.centre != "":
+		long, short = append(long, "the neighbours of "+s.centre), append(short, "its neighbours")
+	}
+	if silent := v.memory.silent; silent > 0 {
+		long = append(long, plural.Count(silent, "silent link")+" not shown")
+		short = append(short, fmt.Sprintf("+%d silent", silent))
+	}
 	if s.omitted > 0 {
 		long = append(long, fmt.Sprintf("%d more not shown", s.omitted))
 		short = append(short, fmt.Sprintf("+%d more", s.omitted))
@@ -29,7 +44,7 @@ func (s *scene) legends() []string {
 
 // drawLegend writes the legend into a corner of the window that the picture leaves free.
 func (v *View) drawLegend(r cell.Region) {
-	for _, text := range v.scene.legends() {
+	for _, text := range v.legends() {
 		w := cell.Width(text) + 2
 		for _, at := range [][2]int{{r.W - w, r.H - 1}, {0, r.H - 1}, {r.W - w, 0}, {0, 0}} {
 			if w <= r.W && v.scene.free(at[0]-v.ox, at[1]-v.oy, w) {

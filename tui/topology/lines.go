@@ -1,6 +1,7 @@
 package topology
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -137,7 +138,7 @@ func (n *node) stateLines(width int) (out []line) {
 		return out
 	}
 	for _, reason := range n.strains {
-		short, _, _ := strings.Cut(reason.Text, " the ")
+		short := cmp.Or(reason.Short, reason.Text)
 		text := fitting(width, reason.Text, short, tight(short), reason.Word)
 		if reason.Cause {
 			out = slices.Insert(out, 0, line{text, cell.In(cell.Bad).With(cell.Bold)})

@@ -44,6 +44,7 @@ type link struct {
 	declared, observed bool
 	pull               bool    // the work moves from the server to the caller
 	bytes, packets     float64 // per second, in both directions
+	carried            uint64  // bytes since the lab started
 	load               load
 	habit              habit
 	activity           activity
@@ -89,6 +90,7 @@ type Memory struct {
 	links   map[linkName]*link
 	order   []*node // clients first, then by service and number
 	edges   []*link
+	silent  int // the links that are left out of edges because they have never carried traffic
 	topics  map[string]*topic
 	flows   map[linkName]*link // to and from topics
 	version int
@@ -122,12 +124,13 @@ func (m *Memory) Update(s telemetry.Snapshot) { m.UpdateWith(s, s) }
 func (m *Memory) UpdateWith(s, figures telemetry.Snapshot) {
 	m.clock, m.byNeed = s.Time, nil
 	m.updates++
-	m.unmeasured = series.LinksUnmeasured(s)
+	unmeasured := series.LinksUnmeasured(s)
+	changed := unmeasured != m.unmeasured
+	m.unmeasured = unmeasured
 	s = diagram.WithMissing(s)
 	for _, n := range m.nodes {
 		n.present = false
 	}
-	changed := false
 	for _, seen := range s.Nodes {
 		changed = m.see(seen, s, false) || changed
 	}
@@ -242,10 +245,14 @@ func (m *Memory) seeLink(seen telemetry.Link, faults []telemetry.Fault) (fresh b
 		l, fresh = &link{from: seen.From, to: seen.To}, true
 		m.links[name] = l
 	}
+	if m.silent > 0 && seen.Observed && !l.observed {
+		fresh = true
+	}
 	l.present = true
 	l.activity.see(seen, m.clock)
 	l.declared, l.observed = l.declared || seen.Declared || seen.Loopback, l.observed || seen.Observed
 	l.bytes += seen.Forward.BytesPerSecond + seen.Backward.BytesPerSecond
+	l.carried += seen.Forward.Bytes + seen.Backward.Bytes
 	l.packets += seen.Forward.PacketsPerSecond + seen.Backward.PacketsPerSecond
 	for i, f := range faults {
 		if slices.Contains(seen.Faults, f.ID) {
@@ -274,6 +281,7 @@ func (m *Memory) arrange() {
 	slices.SortFunc(m.edges, func(a, b *link) int {
 		return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to))
 	})
+	m.dropSilent()
 }
 
 // root reports whether a node belongs at the left edge, because it sends requests and receives none.

@@ -11,8 +11,9 @@ import (
 
 // Strain is the reason why a node that is running is probably slow or fails. The zero value means that there is none.
 type Strain struct {
-	Word string // one or two words, for a table
-	Text string // for a box
+	Word  string // one or two words, for a table
+	Text  string // for a box
+	Short string // for a narrow box, or "" if Text has no shorter form
 	// Reason explains it in one sentence.
 	Reason string
 	// Cause is set if the node's callers suffer, and its own calls do not explain it.
@@ -56,7 +57,8 @@ func (m *Memory) strainFor(n *node, found symptom.Mark) Strain {
 	if l := m.links[linkName{found.Caller, n.Name}]; l != nil {
 		found = found.WithShares(n.inbound.errors(), l.load.errors())
 	}
-	return Strain{Word: string(found.Kind), Text: found.Text, Reason: found.Reason, Cause: found.Cause}
+	return Strain{Word: string(found.Kind), Text: found.Text, Short: found.Short, Reason: found.Reason,
+		Cause: found.Cause}
 }
 
 // judgeLinks sets apart the failures that are intended, and adds up the requests that each node gets.

@@ -26,13 +26,16 @@ type View struct {
 	key       sceneKey
 	scene     *scene              // of the last drawn frame; keys and clicks refer to it
 	scenes    map[sceneKey]*scene // for the sizes that were drawn or tried recently
+	closeUp   closeUp
+	list      list
 	lettering lettering
 	wishedKey sceneKey
 	wished    *cell.Rect // the result of Wishes; nil before its first call
-	last      cell.Rect  // position of the window on the screen
+	whole     cell.Rect  // position of the view on the screen
+	last      cell.Rect  // position of the window on the screen: the view without the list
 	ox        int        // position of the plan's top left corner in the window
 	oy        int
-	members   map[cell.Rect]string // the places of the nodes in folded boxes, on the screen
+	members   map[cell.Rect]string // the places of the nodes in folded boxes and in the list, on the screen
 }
 
 // NewView returns a view of a Memory.
@@ -102,7 +105,7 @@ func (v *View) Fold() {
 
 // Move selects the nearest box in a direction.
 func (v *View) Move(d cell.Direction) {
-	if v.scene == nil || len(v.scene.plan.Boxes) == 0 {
+	if v.scene == nil || len(v.scene.plan.Boxes) == 0 || v.moveInList(d) {
 		return
 	}
 	i, ok := v.scene.of[v.selected]
@@ -171,12 +174,12 @@ func (v *View) Hit(x, y int) (id string, ok bool) {
 		return "", false
 	}
 	for place, name := range v.members {
-		if place.Contains(v.last.X+x, v.last.Y+y) {
+		if place.Contains(v.whole.X+x, v.whole.Y+y) {
 			return name, true
 		}
 	}
 
-	x, y = x-v.ox, y-v.oy
+	x, y = x-v.ox-(v.last.X-v.whole.X), y-v.oy
 	for i, b := range v.scene.plan.Boxes {
 		if b.Contains(x, y) && v.scene.items[i].selectable() {
 			return b.ID, true
@@ -210,13 +213,18 @@ func (v *View) Moving() bool {
 // maxScenes limits the cached scenes. A frame tries up to eight sizes.
 const maxScenes = 16
 
-// sceneFor returns the scene for a size, and its key. It does not change the scene on display.
+func (v *View) keyFor(w, h int) sceneKey {
+	return sceneKey{v.memory.version, w, h, v.zoom, v.changes, v.focused}
+}
+
+// sceneFor returns the scene for a size, and its key. The scene is nil if the project is too large for the size. It
+// does not change the scene on display.
 func (v *View) sceneFor(w, h int) (*scene, sceneKey) {
-	key := sceneKey{v.memory.version, w, h, v.zoom, v.changes, v.focused}
-	if v.scene != nil && key == v.key {
+	key := v.keyFor(w, h)
+	if v.scene != nil && v.scene.centre == "" && key == v.key {
 		return v.scene, key
 	}
-	if v.scenes[key] == nil {
+	if _, known := v.scenes[key]; !known {
 		if v.scenes == nil || len(v.scenes) == maxScenes {
 			v.scenes = map[sceneKey]*scene{}
 		}
@@ -225,20 +233,31 @@ func (v *View) sceneFor(w, h int) (*scene, sceneKey) {
 	return v.scenes[key], key
 }
 
+// arrange returns the scene of the whole picture, or else of the nodes in focus. It returns nil if these are too many.
 func (v *View) arrange(w, h int) *scene {
 	all := v.memory.drawn()
-	p := v.memory.planner(all, v.folds)
-	best := p.best(w, h)
-	if part := all.only(v.focus); len(part.nodes) > 0 && !p.legible(best) {
-		p = v.memory.planner(part, v.folds)
-		best = p.best(w, h)
+	var p *planner
+	var best choice
+	for _, c := range []content{all, all.only(v.focus)} {
+		if (p == nil || !p.legible(best)) && len(c.nodes) > 0 && c.skeleton().mayFit(w, h) {
+			p = v.memory.planner(c, v.folds)
+			best = p.best(w, h)
+		}
 	}
+	if p == nil {
+		return nil
+	}
+
 	if !best.fits && p.content.topics { // the topics represent the brokers
 		lean := v.memory.planner(p.content.keep(func(n *node) bool { return !v.memory.isBroker(n) }), v.folds)
 		if other := lean.best(w, h); other.fits {
 			p, best = lean, other
 		}
 	}
+	if !p.legible(best) && !p.content.skeleton().small() {
+		return nil
+	}
+
 	s := p.build(best, w, h, v.zoom)
 	s.omitted = all.containers() - p.content.containers()
 	return s
@@ -248,7 +267,10 @@ func (v *View) arrange(w, h int) *scene {
 // it gains nothing.
 func (v *View) Wishes() (width, height int) {
 	if key := (sceneKey{version: v.memory.version, folds: v.changes}); v.wished == nil || key != v.wishedKey {
-		w, h := v.memory.planner(v.memory.drawn(), v.folds).wantedSize()
+		w, h := 0, unlimited // a list can use any number of rows
+		if all := v.memory.drawn(); all.skeleton().mayFit(0, 0) {
+			w, h = v.memory.planner(all, v.folds).wantedSize()
+		}
 		v.wished = &cell.Rect{W: w, H: h}
 		v.wishedKey = key
 	}
@@ -292,7 +314,7 @@ func (m *Memory) Summary() (ready, trouble, other, links int) {
 			other++
 		}
 	}
-	return ready, trouble, other, len(m.edges)
+	return ready, trouble, other, len(m.edges) + m.silent
 }
 
 // Nodes returns the existing nodes in the order in which they are drawn.

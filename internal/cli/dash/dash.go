@@ -6,9 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"path/filepath"
-	"slices"
+	"runtime/debug"
 	"strconv"
 	"strings"
 	"time"
@@ -64,8 +65,8 @@ If no lab is running, the dashboard opens the catalogue. Without an engine, it
 offers a recording of the lab's first experiment, with the same keys.`,
 		Example: `  ddsctl dash                                     the running lab, or the catalogue
   ddsctl dash sharded-redis --record demo.cast    record the screen, for asciinema and --replay
-  ddsctl dash --record demo.jsonl                 record the data instead, which --replay can draw again
-  ddsctl dash --replay demo.jsonl --speed 4
+  ddsctl dash --record demo.jsonl.zst             record the data instead, compressed, for --replay
+  ddsctl dash --replay demo.jsonl.zst --speed 4
   ddsctl dash --replay sharded-redis              the built-in recording of a lab
   ddsctl dash --snapshot lab.svg --size 120x40    save one frame as an image (svg, png) or text (txt, -)
   ddsctl dash --snapshot lab.gif --after 20s      save twenty seconds as an animation`,
@@ -81,8 +82,10 @@ offers a recording of the lab's first experiment, with the same keys.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.record, "record", "", "record to this file: the screen as an asciicast (.cast), or the data (.jsonl)")
-	flags.StringVar(&o.replay, "replay", "", "replay a recording (.cast, .jsonl or .jsonl.zst), or a lab by its name")
+	flags.StringVar(&o.record, "record", "",
+		"record to this file: the screen as an asciicast (.cast), or the data (.jsonl); add .zst to compress it")
+	flags.StringVar(&o.replay, "replay", "",
+		"replay a recording (.cast or .jsonl, also compressed), or a lab by its name")
 	flags.StringVar(&o.snapshot, "snapshot", "", "save one frame (.svg, .png, .txt; - prints text) or an animation (.gif) to this file, and exit")
 	flags.StringVar(&o.size, "size", "120x40", "size of --snapshot, in columns x rows")
 	flags.DurationVar(&o.after, "after", 10*time.Second, "how long to watch the lab or the recording before --snapshot saves a frame, or how long its animation is")
@@ -184,46 +187,79 @@ func frameSize(text string) (width, height int, err error) {
 	return width, height, nil
 }
 
+// dashGC is the garbage that the dashboard allows, as a percentage of what it keeps. It stays open for hours, and is
+// mostly idle, so memory matters more than the collector's time.
+const dashGC = 50
+
 // dashRun runs the dashboard on the terminal.
 func dashRun(ctx context.Context, con *console.Console, o dashOptions, options tui.Options) (err error) {
+	kind, err := recordKind(o.record)
+	if err != nil {
+		return err
+	}
 	if _, ok := console.Terminal(con.Stdout); !ok {
 		return hint.Wrap(errors.New("the dashboard needs a terminal"), "without a terminal, print one frame with `ddsctl dash --snapshot -`, or the data with `ddsctl lab watch -o json`")
 	}
-	terminal := tui.Terminal{Out: con.Stdout}
-	if o.record != "" {
-		file, err := os.Create(o.record)
-		if err != nil {
-			return fmt.Errorf("start the recording: %w", err)
-		}
-		defer func() { err = errors.Join(err, file.Close()) }()
-		if filepath.Ext(o.record) == ".jsonl" {
-			figures := record.NewSnapshots(file)
-			options.Opened = func(s *tui.Session) { figures.Describe(s.Views) }
-			remember := options.Heard
-			options.Heard = func(s telemetry.Snapshot) error {
-				if remember != nil {
-					_ = remember(s)
-				}
-				return figures.Write(s)
-			}
-		} else {
-			cast, err := record.NewCast(file, con.Width(con.Stdout), con.Height(con.Stdout), "ddsctl dash", time.Now)
-			if err != nil {
-				return err
-			}
-			terminal.Recorder, options.Resized = cast, cast.Resize
-			defer func() { err = errors.Join(err, cast.Err()) }()
-		}
+
+	if os.Getenv("GOGC") == "" {
+		defer debug.SetGCPercent(debug.SetGCPercent(dashGC))
 	}
+
+	terminal := tui.Terminal{Out: con.Stdout}
+	if o.record == "" {
+		return tui.Run(ctx, options, terminal)
+	}
+
+	file, err := record.Create(o.record)
+	if err != nil {
+		return fmt.Errorf("start the recording: %w", err)
+	}
+	defer func() { err = errors.Join(err, file.Close()) }()
+	if kind == record.OfData {
+		return tui.Run(ctx, recordingData(options, file), terminal)
+	}
+
+	cast, err := record.NewCast(file, con.Width(con.Stdout), con.Height(con.Stdout), "ddsctl dash", time.Now)
+	if err != nil {
+		return err
+	}
+	terminal.Recorder, options.Resized = cast, cast.Resize
 	return tui.Run(ctx, options, terminal)
 }
 
+// recordKind returns what the file of --record is to contain.
+func recordKind(name string) (record.Kind, error) {
+	kind := record.KindOf(name)
+	if name != "" && kind == record.Unknown {
+		return kind, exit.Usagef("--record %s: unknown file type: use .jsonl for the data or .cast for the screen, "+
+			"and add .zst to compress it", name)
+	}
+	return kind, nil
+}
+
+// recordingData returns the options of a dashboard that also writes its Snapshots to a file.
+func recordingData(options tui.Options, file io.Writer) tui.Options {
+	figures, remember := record.NewSnapshots(file), options.Heard
+	options.Opened = func(s *tui.Session) { figures.Describe(s.Views) }
+	options.Heard = func(s telemetry.Snapshot) error {
+		if remember != nil {
+			_ = remember(s)
+		}
+		return figures.Write(s)
+	}
+	return options
+}
+
 // dashReplay plays a recording: of the screen as it was, or of the data in a dashboard.
-func dashReplay(ctx context.Context, con *console.Console, o dashOptions, options tui.Options, width, height int) error {
+func dashReplay(
+	ctx context.Context, con *console.Console, o dashOptions, options tui.Options, width, height int,
+) (err error) {
 	recording, err := stoppable.Call(ctx, func() (recorded, error) { return readRecording(ctx, o.replay, o.open) })
 	if err != nil {
 		return err
 	}
+	defer func() { err = errors.Join(err, recording.close(con, o.replay)) }()
+
 	if cast := recording.Cast; cast != nil {
 		if o.snapshot != "" {
 			return exit.Usagef("--snapshot needs a recording of the data, not of the screen: record one with --record FILE.jsonl")
@@ -234,16 +270,17 @@ func dashReplay(ctx context.Context, con *console.Console, o dashOptions, option
 		return playCast(ctx, con, cast, o.speed)
 	}
 	first, steps := recording.Snapshots[0], recording.steps(ctx)
+	var length time.Duration
 	if o.cut {
-		recording.Snapshots = slices.DeleteFunc(recording.Snapshots, func(s telemetry.Snapshot) bool { return s.Time.Sub(first.Time) > max(o.after, 0) })
+		length = max(o.after, time.Nanosecond)
 	}
 	options.Session = &tui.Session{Project: first.Project, Lab: first.Lab, Replay: true, Views: recording.Views}
 	addFromCatalogue(ctx, options.Session)
 	if o.snapshot != "" {
-		options.Session.Source, o.steps = recording.source(steps, 0), steps
-		return dashStill(ctx, con, o, options, width, height, len(recording.Snapshots))
+		options.Session.Source, o.steps = recording.source(steps, length, 0), steps
+		return dashStill(ctx, con, o, options, width, height, math.MaxInt)
 	}
-	options.Session.Source = recording.source(steps, o.speed)
+	options.Session.Source = recording.source(steps, 0, o.speed)
 	return dashRun(ctx, con, o, options)
 }
 

@@ -23,6 +23,7 @@ import (
 const (
 	pastSnapshots = 300 // two and a half minutes
 	pastAge       = time.Hour
+	pastLinks     = 400 * pastSnapshots // in all Snapshots together
 )
 
 // dashPast keeps the last Snapshots of labs for the next dashboard. They are only a convenience: if they cannot be saved or read, it starts empty.
@@ -46,8 +47,8 @@ func (p *dashPast) add(s telemetry.Snapshot) error {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	list := append(p.labs[s.Project], telemetry.ForDrawing(s))
-	if len(list) > pastSnapshots+pastSnapshots/10 {
-		list = slices.Delete(list, 0, len(list)-pastSnapshots)
+	if limit := max(min(pastSnapshots, pastLinks/max(len(s.Links), 1)), 1); len(list) > limit+limit/10 {
+		list = slices.Delete(list, 0, len(list)-limit)
 	}
 	p.labs[s.Project] = list
 	return nil

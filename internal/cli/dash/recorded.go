@@ -1,14 +1,15 @@
 package dash
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"os"
 	"strings"
+	"time"
 
+	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/learn/curriculum"
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/learn/recording/builtin"
@@ -24,27 +25,50 @@ import (
 // recorded is a recording, with what `ddsctl lab test` has noted in it.
 type recorded struct {
 	record.Recording
+	file   io.ReadCloser
 	lesson recording.Recording
 	tried  *experiment.Recorded // nil unless it is the recording of an experiment
 }
 
-// readRecording reads the file only once, because it may be a pipe.
+// readRecording reads the file only once, because it may be a pipe. It reads the recording of a lesson or an experiment
+// at once, because their results need all Snapshots.
 func readRecording(ctx context.Context, name string, open func(string) (io.ReadCloser, error)) (r recorded, err error) {
-	file, err := open(name)
-	if err != nil {
+	if r.file, err = open(name); err != nil {
 		return r, fmt.Errorf("open the recording: %w", err)
 	}
-	defer func() { _ = file.Close() }()
-	var lines bytes.Buffer
-	r.Recording, err = record.Read(io.TeeReader(file, &lines))
+
+	var noted []byte
+	r.Recording, err = record.Open(r.file, func(line []byte) bool {
+		hasNotes := recording.HasNotes(line)
+		if hasNotes {
+			noted = append(append(noted, line...), '\n')
+		}
+		return hasNotes
+	})
 	if err != nil {
+		_ = r.file.Close()
 		return r, fmt.Errorf("%s: %w", name, err)
 	}
+
 	if r.Cast == nil {
-		r.lesson = recording.WithNotes(r.Snapshots, lines.Bytes())
+		r.lesson = recording.WithNotes(r.Snapshots, noted)
 		r.tried = r.lesson.Tried(r.declared(ctx))
 	}
 	return r, nil
+}
+
+// close stops reading. It warns if the file is cut off, and returns any other reason why the replay has ended early.
+func (r recorded) close(con *console.Console, name string) error {
+	end := r.Close()
+	_ = r.file.Close()
+
+	switch {
+	case end.Cut:
+		con.Warn(fmt.Sprintf("%s is cut off in line %d, which is left out", name, end.Line))
+	case end.Err != nil:
+		return fmt.Errorf("%s: %w", name, end.Err)
+	}
+	return nil
 }
 
 // declared returns the recorded experiment as the file or else the catalogue declares it, or nil if there is none.
@@ -73,9 +97,12 @@ func (r recorded) steps(ctx context.Context) []moment.Played {
 	return r.lesson.Played(declared)
 }
 
-// source returns the Snapshots at a speed. 0 means without pauses.
-func (r recorded) source(steps []moment.Played, speed float64) tui.Source {
-	replay := record.Replay{Recorded: r.Snapshots, Speed: speed, Wait: record.Sleep}
+// source returns the Snapshots of a length of time at a speed. 0 means all of them, and without pauses.
+func (r recorded) source(steps []moment.Played, length time.Duration, speed float64) tui.Source {
+	replay := record.Replay{Tape: r.Tape, For: length, Speed: speed, Wait: record.Sleep}
+	if r.Tape == nil {
+		replay.Recorded = r.Snapshots
+	}
 	return tui.Recording{Replay: replay, Steps: steps, Tried: r.tried}
 }
 

@@ -155,15 +155,19 @@ func numberIn(measured string) *float64 {
 	return new(numfmt.Rounded(number))
 }
 
+// HasNotes reports whether a line of JSON may have something for WithNotes.
+func HasNotes(line []byte) bool {
+	return bytes.Contains(line, []byte(`"notes":`)) || bytes.Contains(line, []byte(`"steps":`)) ||
+		bytes.Contains(line, []byte(`"experiment":`))
+}
+
 // WithNotes returns a recording of Snapshots that were read from lines of JSON, with the notes and the declarations
 // in these lines. It skips those that it cannot read, because a replay can do without them.
 func WithNotes(snapshots []telemetry.Snapshot, lines []byte) Recording {
 	r := Recording{Snapshots: snapshots}
 	for text := range bytes.Lines(lines) {
 		var added additions
-		hasAny := bytes.Contains(text, []byte(`"notes":`)) || bytes.Contains(text, []byte(`"steps":`)) ||
-			bytes.Contains(text, []byte(`"experiment":`))
-		if hasAny && json.Unmarshal(text, &added) == nil {
+		if HasNotes(text) && json.Unmarshal(text, &added) == nil {
 			r.Notes, r.Steps = append(r.Notes, added.Notes...), append(r.Steps, added.Steps...)
 			r.Experiment = cmp.Or(r.Experiment, added.Experiment)
 		}

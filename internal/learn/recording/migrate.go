@@ -1,11 +1,17 @@
 package recording
 
-import "github.com/ddsctl/ddsctl/labs/format"
+import (
+	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+)
 
 // migrate fits a recording of an earlier ddsctl to today's lessons and experiments. Read and WithNotes call it.
 func (r Recording) migrate() {
 	if r.Experiment != nil {
 		format.SupplyImplied(&r.Experiment.Experiment)
+	}
+	for _, s := range r.Snapshots {
+		telemetry.Migrate(s)
 	}
 	if len(r.Snapshots) > 0 {
 		r.updateTitles(r.Snapshots[0].Lab)

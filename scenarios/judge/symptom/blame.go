@@ -62,6 +62,8 @@ func (f findings) follow(c *link, s Symptom, callers []*node) {
 		if next.broken {
 			explained = true
 			next.followed = true
+		} else if explained && next.followed { // it has nothing to add
+			continue
 		} else if next.internal() || slices.Contains(callers, next.to) {
 			continue
 		} else if deeper := cmp.Or(next.symptom, f.lab.explains(next, c, s)); deeper.Kind != "" {
@@ -144,8 +146,10 @@ func (l *lab) explains(next, caller *link, s Symptom) Symptom {
 	}
 	const minGrowth = 1.25
 	repeated := 1.0 // how often each request of the caller needs the call
-	if rate, _ := caller.to.work(); s.Kind == Slow && rate > 0 {
-		repeated = max(1, next.work()/rate)
+	if s.Kind == Slow {
+		if rate, _ := caller.to.work(); rate > 0 {
+			repeated = max(1, next.work()/rate)
+		}
 	}
 	for _, o := range next.operations {
 		usually := next.past.operations[o.Name].knownLatency()

@@ -45,6 +45,7 @@ const (
 type Mark struct {
 	Kind   Kind
 	Text   string // a few words with a figure, such as "fails 35 %"
+	Short  string // Text for a narrow box, or "" if it has no shorter form
 	Reason string // one sentence
 	// Cause is true if others suffer from the node, and false if it is only strained, or if that is not certain.
 	Cause bool

@@ -124,7 +124,8 @@ func (l *lab) heatOf(n *node) Mark {
 	if own < others*limit || (own-others)*period < deviations*math.Sqrt(own*period) {
 		return Mark{}
 	}
-	return Mark{Kind: Hot, Text: fmt.Sprintf("hot: %.1f× the others", own/others),
+	short := fmt.Sprintf("hot: %.1f×", own/others)
+	return Mark{Kind: Hot, Text: short + " the others", Short: short,
 		Reason: fmt.Sprintf("%s gets %s, but each of its peers %s.", n.Name, numfmt.Rate(own), numfmt.Rate(others))}
 }
 

@@ -68,31 +68,29 @@ func sinceChange(s telemetry.Snapshot, seen []telemetry.Snapshot) time.Duration 
 		}
 	}
 
-	var longest time.Duration
-	for _, l := range s.Links {
+	var shortest, longest time.Duration
+	if len(periods) > 0 {
+		shortest = slices.Min(periods)
+	}
+	for i, l := range s.Links {
 		if l.Requests == nil || l.Requests.Period == 0 {
 			continue
 		}
 		longest = max(longest, l.Requests.Period)
-		if l.From != "host" && isBusy(idOf(l), seen) {
-			periods = append(periods, l.Requests.Period)
+		isShorter := shortest == 0 || l.Requests.Period < shortest
+		if isShorter && l.From != "host" && isBusy(idOf(l), i, seen) {
+			shortest = l.Requests.Period
 		}
 	}
-
-	if len(periods) == 0 {
-		return longest
-	}
-	return slices.Min(periods)
+	return cmp.Or(shortest, longest)
 }
 
 // isBusy reports whether at least busyRequests requests of a link have ended in the Snapshots.
-func isBusy(id linkID, seen []telemetry.Snapshot) bool {
+func isBusy(id linkID, usualIndex int, seen []telemetry.Snapshot) bool {
 	var ended uint64
 	for i := 0; i < len(seen) && ended < busyRequests; i++ {
-		for j := range seen[i].Links {
-			if l := &seen[i].Links[j]; l.Requests != nil && idOf(*l) == id {
-				ended += l.Requests.Latest.Ended
-			}
+		if r := id.requestsIn(seen[i].Links, usualIndex); r != nil {
+			ended += r.Latest.Ended
 		}
 	}
 	return ended >= busyRequests

@@ -109,3 +109,6 @@ func (a *Archive) Keep(lists ...[]telemetry.Snapshot) {
 	}
 	a.batches = kept
 }
+
+// drop forgets the requests of a Snapshot.
+func (a *Archive) drop(s telemetry.Snapshot) { delete(a.batches, s.Time.UnixNano()) }

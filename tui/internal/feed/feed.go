@@ -68,6 +68,7 @@ func New(ctx context.Context, s *port.Session, now func() time.Time, past *Past)
 	}
 	if played := s.Source.Recording(); played != nil {
 		f.timeline.all, f.timeline.replay = played.Recorded, &played.Replay
+		f.timeline.tape.Tape = played.Tape
 	}
 	return f
 }

@@ -1,7 +1,9 @@
 package feed
 
 import (
+	"cmp"
 	"slices"
+	"sort"
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/reqkind"
@@ -35,13 +37,30 @@ func countsOf(seen []telemetry.Snapshot) map[linkID]telemetry.Counts {
 	return all
 }
 
+// requestsIn returns the requests of a link, or nil. A link rarely changes its index, so that is tried first.
+func (id linkID) requestsIn(links []telemetry.Link, usualIndex int) *telemetry.Requests {
+	is := func(i int) bool { return links[i].From == id.from && links[i].To == id.to && links[i].Port == id.port }
+	if usualIndex < len(links) && is(usualIndex) && links[usualIndex].Requests != nil {
+		return links[usualIndex].Requests
+	}
+
+	first := sort.Search(len(links), func(i int) bool {
+		l := &links[i]
+		return cmp.Or(cmp.Compare(l.From, id.from), cmp.Compare(l.To, id.to), cmp.Compare(l.Port, id.port)) >= 0
+	})
+	for i := first; i < len(links) && is(i); i++ { // one for each protocol
+		if links[i].Requests != nil {
+			return links[i].Requests
+		}
+	}
+	return nil
+}
+
 // histogramOf returns the buckets of a link in all Snapshots.
-func histogramOf(id linkID, seen []telemetry.Snapshot) (buckets []telemetry.Bucket) {
+func histogramOf(id linkID, usualIndex int, seen []telemetry.Snapshot) (buckets []telemetry.Bucket) {
 	for i := range seen {
-		for _, l := range seen[i].Links {
-			if l.Requests != nil && idOf(l) == id {
-				buckets = append(buckets, l.Requests.Latest.Histogram...)
-			}
+		if r := id.requestsIn(seen[i].Links, usualIndex); r != nil {
+			buckets = append(buckets, r.Latest.Histogram...)
 		}
 	}
 	return buckets
@@ -50,7 +69,11 @@ func histogramOf(id linkID, seen []telemetry.Snapshot) (buckets []telemetry.Buck
 // linksOver returns the links with the requests of the last part of a time.
 func linksOver(links []telemetry.Link, seen []telemetry.Snapshot, length time.Duration) []telemetry.Link {
 	seen = last(seen, length)
-	counts := countsOf(seen)
+	needsCounts := func(l telemetry.Link) bool { return l.Requests != nil && !covers(l.Requests.Period, length) }
+	var counts map[linkID]telemetry.Counts
+	if slices.ContainsFunc(links, needsCounts) {
+		counts = countsOf(seen)
+	}
 	var measured time.Duration // a link that is younger had no requests before
 	for _, c := range counts {
 		measured = max(measured, c.Period)
@@ -62,9 +85,9 @@ func linksOver(links []telemetry.Link, seen []telemetry.Snapshot, length time.Du
 			continue
 		}
 		r := *l.Requests
-		if !covers(r.Period, length) && measured > 0 {
+		if needsCounts(l) && measured > 0 {
 			sum := counts[idOf(l)]
-			sum.Period, sum.Histogram = measured, histogramOf(idOf(l), seen)
+			sum.Period, sum.Histogram = measured, histogramOf(idOf(l), i, seen)
 			r = recounted(r, sum)
 		}
 		r.Period = length

@@ -43,7 +43,7 @@ func (f *Feed) Toggle() tea.Cmd {
 	}
 
 	rest := port.Recording{Replay: *t.replay}
-	rest.Recorded = t.all[len(t.shown):]
+	rest.From += len(t.shown)
 	f.watch.stop()
 	t.paused, f.ended, f.watch = false, false, startWatch(f.ctx, f.Session, rest)
 	return f.watch.next()
@@ -69,7 +69,10 @@ func (f *Feed) Present() {
 }
 
 // Step pauses the display at the next (1) or previous (-1) Snapshot.
-func (f *Feed) Step(by int) { f.seek(f.timeline.position() + by) }
+func (f *Feed) Step(by int) {
+	f.timeline.extend()
+	f.seek(f.timeline.position() + by)
+}
 
 // Jump pauses the display at least a distance later (1) or earlier (-1), as far as there are Snapshots.
 func (f *Feed) Jump(by int, distance time.Duration) {
@@ -100,12 +103,16 @@ func (f *Feed) seek(at int) {
 		return
 	}
 	at = min(max(at, 0), len(t.all)-1)
+	first := max(at+1-history.Keep, 0)
+	if t.tape.Tape != nil {
+		first = t.load(f.ctx, at)
+	}
 	t.paused, t.shown = true, t.all[:at+1]
 
 	f.Snapshot, f.Period = AlignSnapshot(t.all[at], t.shown)
 	f.History = history.New()
 	f.Memory.Reset()
-	for i := max(at+1-history.Keep, 0); i <= at; i++ {
+	for i := first; i <= at; i++ {
 		if t.gapBefore(i) {
 			f.History.Add(telemetry.Snapshot{Time: t.all[i].Time})
 		}
@@ -115,7 +122,7 @@ func (f *Feed) seek(at int) {
 		case len(t.all[i].Nodes) == 0:
 		case i == at:
 			f.Memory.UpdateWith(t.archive.Whole(t.all[i])[0], f.Snapshot)
-		case at-i < settleLength:
+		case at-i < settleLength*reach(t.all[at])/history.Keep:
 			f.Memory.Update(t.archive.Whole(t.all[i])[0])
 		}
 	}

@@ -14,14 +14,15 @@ import (
 
 // timeline is everything that the dashboard can go back to. It grows while the display is paused.
 type timeline struct {
-	all    []telemetry.Snapshot // the last few minutes, or a whole recording; its elements never change
+	all    []telemetry.Snapshot // the last few minutes, or a whole recording; only a tape changes its elements
 	shown  []telemetry.Snapshot // those up to the moment on display
 	gaps   []time.Time          // the times of the Snapshots after which the lab was not watched
 	events []telemetry.Event
 	lines  []pane.LogLine
 	replay *record.Replay // nil unless all is a recording
 	paused bool
-	// archive has the single requests of a live lab, which its Snapshots in all and shown lack.
+	tape   tape // of a long recording
+	// archive has the single requests of a live lab or a tape, which its Snapshots in all and shown lack.
 	archive Archive
 	// latest are the complete Snapshots with which the chart of a prediction begins.
 	latest []telemetry.Snapshot
@@ -34,16 +35,29 @@ const (
 	spareLength = 20
 )
 
+// reach returns how many Snapshots like s are kept. It is less for a project with very many links.
+func reach(s telemetry.Snapshot) int {
+	const (
+		usualLinks = 400
+		shortest   = 64 // they cover maxPeriod
+	)
+	return max(history.Keep*usualLinks/max(len(s.Links), usualLinks), shortest)
+}
+
 // add appends a Snapshot. While the display is paused, it keeps twice as many, so that the moment stays in reach.
 func (t *timeline) add(s telemetry.Snapshot) {
 	switch {
 	case t.replay == nil && t.paused:
-		t.push(s, 2*history.Keep)
+		t.push(s, 2*reach(s))
 	case t.replay == nil:
-		t.push(s, history.Keep)
+		t.push(s, reach(s))
 		t.shown = t.all
 	case !t.paused:
+		t.extend()
 		t.shown = t.all[:min(len(t.shown)+1, len(t.all))]
+		if t.tape.Tape != nil {
+			t.advance(s)
+		}
 	}
 }
 
@@ -81,6 +95,7 @@ func (t *timeline) faultChanges(i int) bool {
 
 // next returns the nearest index in a direction for which found is true, or the first one outside of all.
 func (t *timeline) next(by int, found func(i int) bool) int {
+	t.extend()
 	i := t.position() + by
 	for i >= 0 && i < len(t.all) && !found(i) {
 		i += by

@@ -20,6 +20,7 @@ type menu struct {
 	chosen  func(a act.Act, edit bool) tea.Cmd
 	title   string
 	rows    []menuRow
+	alike   map[string]int // the number of rows of each kind
 	at      int
 	scroll  int
 	word    string // typed text that filters the list
@@ -37,23 +38,20 @@ type menuRow struct {
 // Menu opens a list of actions. chosen is called when it has closed; edit is set if the user wants to change the
 // command line first.
 func Menu(s *screen.Screen, title string, acts []act.Act, chosen func(a act.Act, edit bool) tea.Cmd) {
-	u := &menu{screen: s, chosen: chosen, title: title}
+	u := &menu{screen: s, chosen: chosen, title: title, alike: map[string]int{}}
 	for _, a := range acts {
 		u.rows = append(u.rows, menuRowOf(a))
+		u.alike[a.Choice.Kind]++
 	}
 	s.Overlay = u
 }
 
 func menuRowOf(a act.Act) menuRow {
-	row := menuRow{Act: a, label: a.Title}
-	if !a.Faults {
-		return row
+	if a.Choice.Kind == "" {
+		return menuRow{Act: a, label: a.Title}
 	}
-	spec, _ := fault.Parse(a.Args[2:]) // the lab's name may count as an invalid target
-	row.label, _, _ = strings.Cut(a.Title, " --")
-	row.about = fault.DescribeKind(spec.Kind, a.Args[len(a.Args)-1], spec.Params)
-	row.names = append([]string{spec.Kind}, fault.Synonyms(spec.Kind)...)
-	return row
+	names := append([]string{a.Choice.Kind}, fault.Synonyms(a.Choice.Kind)...)
+	return menuRow{Act: a, label: a.Choice.Label, about: a.Choice.About, names: names}
 }
 
 // distance is low if the row's fault is the one that people usually mean by a word.
@@ -68,22 +66,11 @@ func (r menuRow) distance(word string) int {
 }
 
 // kind returns the kind of the row's fault, or "" if it has none.
-func (r menuRow) kind() string {
-	if len(r.names) == 0 {
-		return ""
-	}
-	return r.names[0]
-}
+func (r menuRow) kind() string { return r.Choice.Kind }
 
 // folded returns the number of rows that a row hides. A menu with several kinds of faults starts with one row for each.
 func (u *menu) folded(row menuRow) int {
-	alike := 0
-	for _, r := range u.rows {
-		if r.kind() == row.kind() {
-			alike++
-		}
-	}
-
+	alike := u.alike[row.kind()]
 	if u.word != "" || row.kind() == u.kind || alike == len(u.rows) {
 		return 0
 	}

@@ -198,6 +198,7 @@ func (l *Lab) fault(kind, target, detail string, nodes ...string) string {
 		f.Expires = &until
 	}
 	l.faults = append(l.faults, f)
+	telemetry.Migrate(telemetry.Snapshot{Faults: l.faults}) // tests describe a fault by its Detail
 	l.events = append(l.events, telemetry.Event{Time: l.now, Severity: "warning", Kind: "fault", Text: kind + " " + target + suffix(detail) + " begins", Fault: f.ID})
 	return f.ID
 }
