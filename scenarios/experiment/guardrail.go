@@ -34,6 +34,7 @@ type Harm struct {
 	aspect          expect.Aspect
 	workload        string
 	isOutage        bool
+	isShared        bool    // the control has it too
 	moreFailed      float64 // the share of the requests that fail beyond the control's
 	inGain, inPrice bool    // that figure measures it, too
 }
@@ -177,7 +178,7 @@ func brokenRequirements(e format.Experiment, control, t Trial) (harms []Harm) {
 		own, isNew := t.check(i), control.check(i).Verdict != expect.Fails
 		if own.Verdict == expect.Fails && (isNew || improvesAFigure(e, control, t)) {
 			text := r.Otherwise + " (" + own.Text + ")"
-			harms = append(harms, Harm{Text: text, Kind: r.Expect, Grave: isNew && !r.TradeOff})
+			harms = append(harms, Harm{Text: text, Kind: r.Expect, Grave: isNew && !r.TradeOff, isShared: !isNew})
 		}
 	}
 	return harms

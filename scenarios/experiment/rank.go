@@ -52,7 +52,8 @@ type contender struct {
 }
 
 func contend(e format.Experiment, control, t, rival Trial) contender {
-	c := contender{toControl: Weigh(e, control, t), toRival: Weigh(e, rival, t)}
+	isShared := func(h Harm) bool { return h.isShared } // it speaks for neither of them
+	c := contender{toControl: Weigh(e, control, t), toRival: weigh(e, rival, t, isShared)}
 	c.isMeasured = t.Valid() && c.toControl.Outcome != Unknown && c.toControl.Why == ""
 
 	switch v := c.toRival; {

@@ -37,13 +37,18 @@ type Verdict struct {
 
 // Weigh compares a trial with the control's.
 func Weigh(e format.Experiment, control, t Trial) Verdict {
+	return weigh(e, control, t, func(Harm) bool { return false })
+}
+
+// weigh is Weigh without the harms that do not count.
+func weigh(e format.Experiment, control, t Trial, isIgnored func(Harm) bool) Verdict {
 	// A design that fails every request leaves no figure, and is no less harmful for that.
 	wasWatched := t.Valid() || (t.Done() && t.Service != nil)
 	if !control.Valid() || !wasWatched {
 		return Verdict{Why: cmp.Or(t.Problem, control.Problem)}
 	}
 
-	v := Verdict{Harms: HarmsOf(e, control, t)}
+	v := Verdict{Harms: slices.DeleteFunc(HarmsOf(e, control, t), isIgnored)}
 	if t.Valid() {
 		v.Gain = Compare(e, control.Result, t.Result)
 	}
