@@ -9,9 +9,9 @@ import (
 // This file decides how much of a large project is drawn. Links without traffic give way first. If that is not enough,
 // the view shows one node with its neighbours.
 
-// A picture is small if it has at most smallServices services and, between them, smallLines lines. If it does not fit
+// A picture is small if it has at most smallServices services, with smallLines lines from them. If it does not fit
 // the window, the user pans it.
-const smallServices, smallLines = 12, 20
+const smallServices, smallLines = 16, 24
 
 // maxWrapped is the maximum number of services in a picture that is wrapped into bands to make it fit.
 const maxWrapped = 30
@@ -21,10 +21,11 @@ type skeleton struct {
 	nodes    []layout.Node
 	edges    []layout.Edge
 	services int // the nodes that are not topics
+	lines    int // the edges that begin at services
 }
 
 func (c content) skeleton() (s skeleton) {
-	family, known := map[string]string{}, map[string]bool{}
+	family, known, isService := map[string]string{}, map[string]bool{}, map[string]bool{}
 	smallest := size{widths{name: usualName, box: minBox}, heights{height: 1}}
 	for _, n := range c.nodes {
 		family[n.Name] = n.family
@@ -36,6 +37,7 @@ func (c content) skeleton() (s skeleton) {
 		s.nodes = append(s.nodes, layout.Node{ID: n.family, Group: n.family, W: width, H: 1, Root: n.root()})
 		if n.topic == nil {
 			s.services++
+			isService[n.family] = true
 		}
 	}
 
@@ -45,12 +47,15 @@ func (c content) skeleton() (s skeleton) {
 		if e := (layout.Edge{From: family[from], To: family[to]}); e.From != e.To && !joined[e] {
 			joined[e] = true
 			s.edges = append(s.edges, e)
+			if isService[e.From] {
+				s.lines++
+			}
 		}
 	}
 	return s
 }
 
-func (s skeleton) small() bool { return s.services <= smallServices && len(s.edges) <= smallLines }
+func (s skeleton) small() bool { return s.services <= smallServices && s.lines <= smallLines }
 
 // mayFit reports whether it is worth trying to lay out a picture for a window.
 func (s skeleton) mayFit(w, h int) bool {
