@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"net/http"
 	"os"
 	"os/exec"
 	"strings"
@@ -105,6 +106,7 @@ func privateFolders(t *testing.T) []string {
 }
 
 func (b *browser) read(r *bufio.Reader) {
+	withoutContent := map[string]bool{} // by the ID of a request
 	for {
 		text, err := r.ReadBytes(0)
 		if err != nil {
@@ -114,6 +116,11 @@ func (b *browser) read(r *bufio.Reader) {
 		if json.Unmarshal(text[:len(text)-1], &m) != nil {
 			continue
 		}
+		var request struct {
+			RequestID string
+			Response  struct{ Status int }
+		}
+		_ = json.Unmarshal(m.Params, &request) // most messages are about no request
 		b.mu.Lock()
 		switch {
 		case m.ID != 0:
@@ -123,6 +130,10 @@ func (b *browser) read(r *bufio.Reader) {
 			// then reconnects.
 		case strings.Contains(string(m.Params), `"type":"Document","errorText":"net::ERR_ABORTED"`):
 			// In that case, open may also abort a page to load it again.
+		case m.Method == "Network.responseReceived" && request.Response.Status == http.StatusNoContent:
+			withoutContent[request.RequestID] = true
+		case m.Method == "Network.loadingFailed" && withoutContent[request.RequestID]:
+			// Chromium reports a response without content as aborted.
 		case m.Method == "Runtime.exceptionThrown", m.Method == "Log.entryAdded", m.Method == "Network.loadingFailed":
 			b.problems = append(b.problems, m.Method+" "+string(m.Params))
 		case m.Method == "Runtime.consoleAPICalled":
