@@ -37,8 +37,9 @@ func TestAnUnsupportedKeyOnlyMattersInAServiceThatStarts(t *testing.T) {
 func TestAnUnsupportedKeyIsRefusedIfAnActiveServiceInheritsIt(t *testing.T) {
 	for _, heir := range []string{"extends: tool", "extends: {service: tool}"} {
 		text := unsupportedInProfiles + "  heir:\n    profiles: [mine]\n    " + heir + "\n"
+		dir := folder(t, map[string]string{"compose.yaml": text})
 
-		_, err := load(t, folder(t, map[string]string{"compose.yaml": text}), compose.Options{Profiles: []string{"mine"}})
+		_, err := load(t, dir, compose.Options{Profiles: []string{"mine"}})
 
 		require.ErrorContains(t, err, "post_start is not supported", heir)
 	}

@@ -32,7 +32,8 @@ type Cast struct {
 // NewCast starts a recording for a terminal of the given size.
 func NewCast(w io.Writer, width, height int, title string, now func() time.Time) (*Cast, error) {
 	c := &Cast{w: w, now: now, start: now()}
-	line, err := json.Marshal(header{Version: 2, Width: width, Height: height, Timestamp: c.start.Unix(), Title: title, Env: map[string]string{"TERM": "xterm-256color"}})
+	line, err := json.Marshal(header{Version: 2, Width: width, Height: height, Timestamp: c.start.Unix(),
+		Title: title, Env: map[string]string{"TERM": "xterm-256color"}})
 	if err != nil {
 		return nil, err
 	}

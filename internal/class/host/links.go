@@ -33,7 +33,8 @@ type Links struct {
 
 // Offered returns the links that work in a class whose common link may be closed.
 func (l Links) Offered(isClosed bool) Links {
-	if l.Closed = isClosed; isClosed {
+	l.Closed = isClosed
+	if isClosed {
 		l.Join, l.Short = "", ""
 	}
 	return l

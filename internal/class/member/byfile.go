@@ -74,7 +74,8 @@ func WriteWork(ctx context.Context, con *console.Console, m client.Member, names
 		return work, err
 	}
 
-	switch work, err = Work(ctx, con, m, names); {
+	work, err = Work(ctx, con, m, names)
+	switch {
 	case err != nil:
 		return work, err
 	case len(work.Submissions) == 0 && m.ByFile():

@@ -24,12 +24,20 @@ func TestAConditionIsMetOnlyByWhatWasMeasuredAfterTheCall(t *testing.T) {
 		"at last":            {condition: "achieved > 5/s", rates: []float64{0, 0, 9}},
 		"never":              {condition: "achieved > 5/s", rates: []float64{2, 2}, want: "measured 2"},
 		"long enough":        {condition: "achieved > 5/s for 2s", rates: []float64{0, 9, 9}},
-		"not long enough":    {condition: "achieved > 5/s for 2s", rates: []float64{9, 4, 9}, want: "did not stay true"},
-		"only before":        {condition: "achieved > 5/s", rates: []float64{9, 2}, late: time.Second, want: "measured 2"},
-		"no traffic":         {condition: "achieved{workload=other} < 5/s", rates: []float64{0, 0}, want: "nothing was measured"},
 		"no Snapshot":        {condition: "achieved < 5/s", want: "nothing was measured"},
 		"an effective fault": {condition: "achieved > 5/s", rates: []float64{9}, verified: "yes"},
-		"a blunt fault":      {condition: "achieved > 5/s", rates: []float64{9}, verified: "no", want: "cut api->db has no effect"},
+		"not long enough": {
+			condition: "achieved > 5/s for 2s", rates: []float64{9, 4, 9}, want: "did not stay true",
+		},
+		"only before": {
+			condition: "achieved > 5/s", rates: []float64{9, 2}, late: time.Second, want: "measured 2",
+		},
+		"no traffic": {
+			condition: "achieved{workload=other} < 5/s", rates: []float64{0, 0}, want: "nothing was measured",
+		},
+		"a blunt fault": {
+			condition: "achieved > 5/s", rates: []float64{9}, verified: "no", want: "cut api->db has no effect",
+		},
 	} {
 		lab := observe.SourceFunc(func(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
 			return func(yield func(telemetry.Snapshot, error) bool) {

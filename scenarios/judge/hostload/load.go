@@ -22,7 +22,7 @@ const (
 	stall      = 0.25                   // seconds; a wait from which timeouts may expire
 	hops       = 3                      // how often a request may have to wait
 	minStalled = 0.05                   // the fraction of the time from which stalls explain an error
-	crowded    = 0.015                  // seconds; with such waits, a lab is slower than on an idle machine
+	skewing    = 0.015                  // seconds; with such waits, a lab is slower than on an idle machine
 	starving   = 0.025                  // seconds; with such waits, a lab may get less processor time than it needs
 	starved    = 0.04                   // seconds; with such waits, a right solution may miss any time limit
 	minPile    = 10                     // open requests; fewer can be there by chance
@@ -99,7 +99,7 @@ func (d Disturbance) noticed() bool { return d != Disturbance{} }
 func (d Disturbance) ExplainsFailure() bool { return d.Stalled >= minStalled }
 
 // SkewsComparison reports whether a single measurement cannot be compared with one from another time.
-func (d Disturbance) SkewsComparison() bool { return d.Typical >= crowded || d.starved() }
+func (d Disturbance) SkewsComparison() bool { return d.Typical >= skewing || d.starved() }
 
 // starved reports whether the lab has waited so much that a missed time limit proves nothing.
 func (d Disturbance) starved() bool { return d.Typical >= starved || d.Backlog || d.ExplainsFailure() }

@@ -22,7 +22,7 @@ type reply = scripted.Reply
 
 var (
 	noLoss = format.Invariant{Name: "no loss", Command: &format.Command{Number: &format.Range{Max: new(2.0)}}}
-	saysOK = format.Invariant{Name: "says ok", Command: &format.Command{Match: "^ok"}}
+	saysOK = format.Invariant{Name: "says ok", Command: &format.Command{Node: "db", Match: "^ok"}}
 
 	noEngine = reply{Err: errors.New("the engine is gone")}
 )
@@ -52,7 +52,8 @@ func TestACommandBecomesAReading(t *testing.T) {
 		"an exit code": {saysOK, reply{Output: "password=hunter2", Exit: 2},
 			Reading{Excess: endless, Measured: "exit code 2: password=xxxxx"}},
 		"a dead node": {saysOK, reply{Err: engine.ErrConflict},
-			Reading{Excess: endless, Measured: engine.ErrConflict.Error()}},
+			Reading{Excess: endless, Measured: "db is not running, so the check cannot look at it: " +
+				"its log may have the reason"}},
 		"no engine": {saysOK, noEngine, Reading{Err: noEngine.Err}},
 	} {
 		c.want.Output = c.reply.Output

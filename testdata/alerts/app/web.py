@@ -1,4 +1,5 @@
 """Stores each ping. It keeps one connection, and opens a new one after an error."""
+
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Lock
 

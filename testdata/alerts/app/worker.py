@@ -1,4 +1,5 @@
 """Polls for new pings every two seconds. It exits if its connection breaks, and the engine starts it again."""
+
 import time
 
 import psycopg2
