@@ -85,7 +85,7 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 		same, err := before.runsLike(ctx, c.after)
 		done()
 		if err != nil || same {
-			r = c.sameResult()
+			r = c.sameResult(len(containerFiles(c.after)) > 0)
 			return err
 		}
 
@@ -133,10 +133,16 @@ func openSide(ctx context.Context, source workspace.Source, ref, name string) (*
 }
 
 // sameResult is the result for two sides that would run the same thing. Such a change does no harm. If there is no
-// change at all, the user has named the wrong revision.
-func (c change) sameResult() result {
+// change at all, the user has named the wrong revision. If the project uses no files, its code is in images that
+// another tool builds, and no change to it could show.
+func (c change) sameResult(usesFiles bool) result {
 	const sameness = "%s and the working tree would run the same thing. They have the same Compose settings, " +
 		"mounted files and build contexts. %sA service without \"build\" runs the same image on both sides."
+
+	if !usesFiles {
+		const advice = "No service builds or mounts your code: add \"build\" to the services that you change. "
+		return c.undecided("There is nothing to compare: " + fmt.Sprintf(sameness, c.control(), advice))
+	}
 
 	isSameCommit := c.tree.Clean && c.tree.Commit == c.commit.Commit
 	if c.Plan.Should == rounds.NotHarm && !isSameCommit {

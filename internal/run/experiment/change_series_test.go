@@ -131,18 +131,20 @@ func TestTheMeasurementsHaveTheInvariantsButNoSecretAndNoResponse(t *testing.T) 
 
 func TestAChangeThatRunsTheSameThingDoesNoHarm(t *testing.T) {
 	for _, want := range []struct {
-		goal    rounds.Goal
-		head    string
-		verdict expect.Verdict
-		errors  string
+		goal      rounds.Goal
+		head      string
+		usesFiles bool
+		verdict   expect.Verdict
+		errors    string
 	}{
-		{rounds.NotHarm, "9f3c2e1", expect.Holds, `errors="0"`},
-		{rounds.NotHarm, "26d0b08", expect.Unknown, `errors="1"`},
-		{rounds.Help, "9f3c2e1", expect.Unknown, `errors="1"`},
+		{rounds.NotHarm, "9f3c2e1", true, expect.Holds, `errors="0"`},
+		{rounds.NotHarm, "9f3c2e1", false, expect.Unknown, `errors="1"`},
+		{rounds.NotHarm, "26d0b08", true, expect.Unknown, `errors="1"`},
+		{rounds.Help, "9f3c2e1", true, expect.Unknown, `errors="1"`},
 	} {
 		c := change{commit: git.Revision{Commit: "26d0b08"}, tree: git.WorkingTree{Commit: want.head, Clean: true}}
 		c.Plan.Should, c.Experiment.Designs = want.goal, []format.Candidate{{Label: "main"}}
-		r := report{Experiments: []result{c.sameResult()}}
+		r := report{Experiments: []result{c.sameResult(want.usesFiles)}}
 		r.conclude()
 
 		require.Equal(t, want.verdict, r.Verdict)
