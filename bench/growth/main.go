@@ -132,7 +132,7 @@ func (r result) timeRatio() float64   { return r.large.seconds / r.usual.seconds
 func (r result) memoryRatio() float64 { return r.large.megabytes / r.usual.megabytes }
 func (r result) ratio() float64       { return max(r.timeRatio(), r.memoryRatio()) }
 
-const layout = "%-34s %-28s %18s %6s %17s %6s\n"
+const layout = "%-42s %-28s %18s %6s %17s %6s\n"
 
 func (r result) print(out io.Writer) {
 	fmt.Fprintf(out, layout, r.row.name, fmt.Sprintf("%d -> %d %s", r.size, r.size*factor, r.row.unit),

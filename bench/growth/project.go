@@ -63,7 +63,7 @@ workloads: [{name: users, target: "redis://s%d:6379", arrival: {rate: 20}}]
 
 // replicatedProject writes the folder shop, with the replicas of one service. Its containers are removed at the end.
 func (in *input) replicatedProject() error {
-	in.cleanup = append(in.cleanup, words("lab down %s --volumes", projectName()))
+	in.cleanup = append(in.cleanup, words("lab down ./shop --volumes")) // by its folder, it may be gone already
 	const compose = "name: %s\nservices:\n  cache: {image: ddsctl/redis, expose: [6379], scale: %d}\n"
 	return in.write("shop/compose.yaml", fmt.Sprintf(compose, projectName(), in.size))
 }
