@@ -279,7 +279,7 @@ func TestOnlyAFailedEditOfAnEarlierDashboardIsUndoneBeforeItsFaults(t *testing.T
 
 func TestTypedCommandsShowTheirOutputAndAreRecalled(t *testing.T) {
 	f := newTryFixture(t)
-	for _, line := range []string{"lab exec etcd /ddsctl node etcdctl get app/config", "curl URL", "$ ls -l"} {
+	for _, line := range []string{"lab exec etcd /ddsctl node etcd-client get app/config", "curl URL", "$ ls -l"} {
 		f.enter(line)
 		require.Regexp(t, `(?s)redis-3.*requests by shard.*color: blue.*o: 2 more lines`, f.m.plain())
 		press(f.m, "o")

@@ -7,7 +7,7 @@ phases:
   - name: changes
     for: 10s
     steps:
-      - run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue"]}
+      - run: {node: etcd, run: [/ddsctl, node, etcd-client, put, app/config, "color: blue"]}
       # Less than a second: at most three digits in milliseconds.
       - at: 1s
         run: &lag {node: etcd, run: [/ddsctl, node, config-manager, lag, --page, "http://app:8080/config"], match: '^\d{1,3} ms', timeout: 20s}
@@ -23,7 +23,7 @@ phases:
     for: 14s
     steps:
       - {name: deaf, inject: [kill, config-manager]}
-      - run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: green"]}
+      - run: {node: etcd, run: [/ddsctl, node, etcd-client, put, app/config, "color: green"]}
       - at: 4s
         run: {node: etcd, run: [/ddsctl, node, fetch, "http://app:8080/config"], match: "^color: blue"}
       - {name: hears, at: 5s, heal: deaf}

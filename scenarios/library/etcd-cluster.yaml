@@ -7,14 +7,14 @@ phases:
   - name: leader_dies
     for: 12s
     steps:
-      - run: {node: etcd-2, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, move-leader, etcd-1], timeout: 25s}
+      - run: {node: etcd-2, run: [/ddsctl, node, etcd-client, --command-timeout, 20s, move-leader, etcd-1], timeout: 25s}
       - {name: kill, at: 2s, inject: [kill, etcd-1]}
       - {name: alive, at: 11s, heal: kill}
   - {name: calm, for: 7s}
   - name: minority
     for: 10s
     steps:
-      - run: {node: etcd-2, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, move-leader, etcd-2], timeout: 25s}
+      - run: {node: etcd-2, run: [/ddsctl, node, etcd-client, --command-timeout, 20s, move-leader, etcd-2], timeout: 25s}
       - {name: cut, at: 1s, inject: [partition, etcd-1, "etcd-2,etcd-3"]}
       - {name: joined, at: 9s, heal: cut}
   - {name: recovery, for: 16s}

@@ -14,7 +14,7 @@ import (
 
 func TestOnlyAnInteractiveCommandInANodeGetsTheTerminal(t *testing.T) {
 	for line, want := range map[string]bool{
-		"etcd /ddsctl node etcdctl get app/config": false,
+		"etcd /ddsctl node etcd-client get app/config": false,
 		"redis-1 redis-cli dbsize":                 false,
 		"worker-1 sh /etc/lab/alone.sh":            false,
 		"db psql -c select":                        false,

@@ -1,12 +1,12 @@
 change-it:
   solution:
-    commands: ['ddsctl lab exec etcd /ddsctl node etcdctl put app/config "color: green"']
+    commands: ['ddsctl lab exec etcd /ddsctl node etcd-client put app/config "color: green"']
   wrong:
     - about: a key that the sidecar does not watch
-      commands: [ddsctl lab exec etcd /ddsctl node etcdctl put color green]
+      commands: [ddsctl lab exec etcd /ddsctl node etcd-client put color green]
       fails: the key app/config
     - about: the color is only a comment
-      commands: ['ddsctl lab exec etcd /ddsctl node etcdctl put app/config "# color: green"']
+      commands: ['ddsctl lab exec etcd /ddsctl node etcd-client put app/config "# color: green"']
       fails: the key app/config
   explanation: |
     If you had edited the file, the sidecar would have undone your change within five seconds, because it compares the file with the store. The store

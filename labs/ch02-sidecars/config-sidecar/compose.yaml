@@ -18,7 +18,7 @@ services:
     volumes: [etcd:/data]
     mem_limit: 256m
     healthcheck:
-      test: [CMD, /ddsctl, node, etcdctl, endpoint, status]
+      test: [CMD, /ddsctl, node, etcd-client, endpoint, status]
       interval: 5s
       timeout: 10s
       retries: 12

@@ -51,13 +51,13 @@ experiments:
     condition: The application reads its file only when it starts, or is told to.
     view: colors
     needs: &unchanged
-      - run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 0"]}
+      - run: {node: etcd, run: [/ddsctl, node, etcd-client, put, app/config, "color: blue\nrevision: 0"]}
       - run: {node: etcd, run: [/ddsctl, node, fetch, --method, POST, "http://app:8080/reload"], match: "revision: 0"}
         within: 10s
     steps:
-      - &first {run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 1"]}}
-      - &second {run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 2"]}}
-      - &third {run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue\nrevision: 3"]}}
+      - &first {run: {node: etcd, run: [/ddsctl, node, etcd-client, put, app/config, "color: blue\nrevision: 1"]}}
+      - &second {run: {node: etcd, run: [/ddsctl, node, etcd-client, put, app/config, "color: blue\nrevision: 2"]}}
+      - &third {run: {node: etcd, run: [/ddsctl, node, etcd-client, put, app/config, "color: blue\nrevision: 3"]}}
     window: 5s
     figure: changes that reach visitors
     command: &served {node: etcd, run: [/ddsctl, node, fetch, "http://app:8080/config"], match: 'revision: (\d+)'}
@@ -101,7 +101,7 @@ experiments:
 
 try:
   - label: set the color to red
-    run: 'ddsctl lab exec etcd /ddsctl node etcdctl put app/config "color: red"'
+    run: 'ddsctl lab exec etcd /ddsctl node etcd-client put app/config "color: red"'
     about: change the configuration in etcd
   - label: ask the application
     run: curl -sS http://127.0.0.1:20210/config
@@ -126,7 +126,7 @@ views:
     title: configuration in etcd and in the application
     widget: lanes
     window: 30s
-    command: {node: etcd, run: [/ddsctl, node, etcdctl, get, app/config, --metric], every: 1s}
+    command: {node: etcd, run: [/ddsctl, node, etcd-client, get, app/config, --metric], every: 1s}
     series:
       - {value: "stat:etcd_value", row: etcd, part: "{line}"}
       - {value: "state{node=config-manager, state=ready|running}", row: config-manager, part: runs}
@@ -140,7 +140,7 @@ lesson:
   - show: Both ends
     window: 2s
     needs: &blue
-      - run: {node: etcd, run: [/ddsctl, node, etcdctl, put, app/config, "color: blue"]}
+      - run: {node: etcd, run: [/ddsctl, node, etcd-client, put, app/config, "color: blue"]}
       - run: {node: etcd, run: [/ddsctl, node, fetch, --until, blue, "http://app:8080/config"], timeout: 15s}
     claims:
       - {text: etcd and the application have the same color, prints: "(?s)color: blue.*color: blue"}
@@ -219,7 +219,7 @@ exercises:
           command: {node: etcd, run: [/ddsctl, node, fetch, "http://app:8080/config"], match: '(?m)^\s*color:\s*green\b'}
           within: 3s
         - text: the key app/config in etcd has the new color
-          command: {node: etcd, run: [/ddsctl, node, etcdctl, get, app/config], match: '(?m)^\s*color:\s*green\b'}
+          command: {node: etcd, run: [/ddsctl, node, etcd-client, get, app/config], match: '(?m)^\s*color:\s*green\b'}
     hints:
       - text: Change only the key `app/config`. The sidecar does the rest. A value with a space needs quotes.
       - text: '`ddsctl lab shell -- etcdctl put app/config "color: green"`'

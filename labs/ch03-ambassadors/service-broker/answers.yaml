@@ -9,7 +9,7 @@ without-a-second:
 
 move:
   solution:
-    commands: ['ddsctl lab exec catalogue /ddsctl node etcdctl put services/mysql "mysql-2:3306 mysql-1:3306"']
+    commands: ['ddsctl lab exec catalogue /ddsctl node etcd-client put services/mysql "mysql-2:3306 mysql-1:3306"']
   wrong:
     - about: a forced failover
       commands: [ddsctl fault inject pause mysql-1]
@@ -17,16 +17,16 @@ move:
     - about: a forced failover, and the catalogue only afterwards
       commands:
         - ddsctl lab exec broker /ddsctl node fetch --timeout 30s --until '("well":true,"failures":0.*){2}' http://127.0.0.1:8080/status
-        - &back ddsctl lab exec catalogue /ddsctl node etcdctl put services/mysql "mysql-1:3306 mysql-2:3306"
+        - &back ddsctl lab exec catalogue /ddsctl node etcd-client put services/mysql "mysql-1:3306 mysql-2:3306"
         - &on-first ddsctl lab exec broker /ddsctl node fetch --until '"current":"mysql-1' http://127.0.0.1:8080/status
         - ddsctl fault inject pause mysql-1
         - ddsctl lab exec broker /ddsctl node fetch --timeout 30s --until '"current":"mysql-2' http://127.0.0.1:8080/status
         - ddsctl fault heal --all
-        - ddsctl lab exec catalogue /ddsctl node etcdctl put services/mysql "mysql-2:3306 mysql-1:3306"
+        - ddsctl lab exec catalogue /ddsctl node etcd-client put services/mysql "mysql-2:3306 mysql-1:3306"
       undo: [*back, *on-first]
       fails: not an outage
     - about: a list without the spare
-      commands: ['ddsctl lab exec catalogue /ddsctl node etcdctl put services/mysql mysql-2:3306']
+      commands: ['ddsctl lab exec catalogue /ddsctl node etcd-client put services/mysql mysql-2:3306']
       undo: [*back, *on-first]
       fails: a healthy spare
   explanation: |

@@ -20,7 +20,7 @@ services:
     mem_limit: 192m
     pids_limit: 50
     healthcheck:
-      test: [CMD, /ddsctl, node, etcdctl, endpoint, status]
+      test: [CMD, /ddsctl, node, etcd-client, endpoint, status]
       interval: 5s
       timeout: 10s
       retries: 8
@@ -28,7 +28,7 @@ services:
   # Registers the databases in the catalogue, as a cloud does when someone orders a database.
   register:
     image: ddsctl/node
-    command: [node, etcdctl, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-1:3306 mysql-2:3306"]
+    command: [node, etcd-client, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-1:3306 mysql-2:3306"]
     networks: [lab]
     depends_on:
       catalogue: {condition: service_healthy}

@@ -42,4 +42,4 @@ cases:
       expect: ["p50{from=broker,to=mysql-1} > 130ms"]
     remedy:
       text: Move the application to the other database. The broker follows the order of the list in the catalogue.
-      run: [[lab, exec, catalogue, /ddsctl, node, etcdctl, put, services/mysql, "mysql-2:3306 mysql-1:3306"]]
+      run: [[lab, exec, catalogue, /ddsctl, node, etcd-client, put, services/mysql, "mysql-2:3306 mysql-1:3306"]]

@@ -52,7 +52,7 @@ experiments:
     view: servers
     needs:
       - &list
-        run: {node: broker, run: [/ddsctl, node, etcdctl, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-1:3306 mysql-2:3306"]}
+        run: {node: broker, run: [/ddsctl, node, etcd-client, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-1:3306 mysql-2:3306"]}
       - &healthy
         run:
           node: broker
@@ -62,7 +62,7 @@ experiments:
       - &moved
         run: {node: broker, run: [/ddsctl, node, fetch, --until, '"current":"mysql-1:3306"', "http://127.0.0.1:8080/status"], timeout: 15s}
     steps:
-      - run: {node: broker, run: [/ddsctl, node, etcdctl, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-2:3306"]}
+      - run: {node: broker, run: [/ddsctl, node, etcd-client, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-2:3306"]}
       - wait: 2s
       - inject: [kill, mysql-1]
     window: 7s
@@ -365,7 +365,7 @@ exercises:
             - *list
             - *healthy
             # mysql-1 has to survive, because the broker's image has no shell.
-            - run: {node: broker, run: [/ddsctl, node, etcdctl, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-2:3306 mysql-1:3306"]}
+            - run: {node: broker, run: [/ddsctl, node, etcd-client, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-2:3306 mysql-1:3306"]}
             - run: {node: broker, run: [/ddsctl, node, fetch, --until, '"current":"mysql-2:3306"', "http://127.0.0.1:8080/status"], timeout: 15s}
             - inject: [kill, mysql-2]
           command:

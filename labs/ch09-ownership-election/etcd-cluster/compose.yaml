@@ -18,7 +18,7 @@ x-member: &member
   dns_opt: ["ndots:1"]
   dns_search: ["."]
   healthcheck:
-    test: [CMD, /ddsctl, node, etcdctl, --endpoints, "http://127.0.0.1:2379", endpoint, status]
+    test: [CMD, /ddsctl, node, etcd-client, --endpoints, "http://127.0.0.1:2379", endpoint, status]
     interval: 5s
     timeout: 10s
     retries: 12

@@ -17,7 +17,7 @@ cases:
   - seed: 62
     level: medium
     prepare: &lead
-      - run: {node: etcd-2, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, move-leader, etcd-1], timeout: 25s}
+      - run: {node: etcd-2, run: [/ddsctl, node, etcd-client, --command-timeout, 20s, move-leader, etcd-1], timeout: 25s}
     fault: [io, etcd-2, --on, sync, --delay, 2s]
     cause: The disk of etcd-2 needed two seconds for each sync. A member must persist log entries before it applies them, so etcd-2 fell behind, and its clients timed out. The other two members formed a quorum and did not wait for it.
     sign:
@@ -49,7 +49,7 @@ cases:
       prints: 'etcd-3 -> etcd-1:2380 +\S+/s +0 % +\d\.\ds .*\s+etcd-3 -> etcd-2:2380 +\S+/s +0 % +\S+[mµ]s '
     remedy:
       text: Followers hardly talk to each other. Move the leadership to the member that has a good link to both others, with `etcdctl move-leader`.
-      run: [[lab, exec, etcd-2, /ddsctl, node, etcdctl, move-leader, etcd-2]]
+      run: [[lab, exec, etcd-2, /ddsctl, node, etcd-client, move-leader, etcd-2]]
   - seed: 79
     level: medium
     prepare: *lead

@@ -120,10 +120,10 @@ experiments:
       - traffic: {workload: at-2, rate: 10}
       # A write through etcd-1 alone succeeds only when that member has caught up with the others.
       - &caught-up
-        run: {node: etcd-1, run: [/ddsctl, node, etcdctl, --endpoints, "http://127.0.0.1:2379", --command-timeout, 20s, put, color, blue], timeout: 25s}
+        run: {node: etcd-1, run: [/ddsctl, node, etcd-client, --endpoints, "http://127.0.0.1:2379", --command-timeout, 20s, put, color, blue], timeout: 25s}
         within: 30s
       - &hand-over
-        run: {node: etcd-2, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, move-leader, etcd-1], timeout: 25s}
+        run: {node: etcd-2, run: [/ddsctl, node, etcd-client, --command-timeout, 20s, move-leader, etcd-1], timeout: 25s}
         within: 30s
       - until: errors{workload=at-2} < 1%
     steps:
@@ -233,7 +233,7 @@ lesson:
     conclusion: Every member has all the data, so the cluster keeps working when a follower dies.
     view: leader
     needs:
-      - run: &lead {node: etcd-2, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, move-leader, etcd-1], timeout: 25s}
+      - run: &lead {node: etcd-2, run: [/ddsctl, node, etcd-client, --command-timeout, 20s, move-leader, etcd-1], timeout: 25s}
     claims:
       - {text: etcd-3 returns what was written through etcd-1, prints: 'color\s+blue'}
       - {text: members that lead, expect: "leaders == 1"}
@@ -257,7 +257,7 @@ lesson:
     conclusion: Without a quorum, etcd-1 cannot commit a write, and does not refuse it either. The other two members keep working.
     view: clients
     needs:
-      - run: {node: etcd-2, run: [/ddsctl, node, etcdctl, --command-timeout, 20s, move-leader, etcd-2], timeout: 25s}
+      - run: {node: etcd-2, run: [/ddsctl, node, etcd-client, --command-timeout, 20s, move-leader, etcd-2], timeout: 25s}
     claims:
       - {text: requests of at-1 that fail, expect: "errors{workload=at-1} > 99%"}
       - {text: requests of at-2 that fail, expect: "errors{workload=at-2} < 2%"}
@@ -343,7 +343,7 @@ exercises:
                       [ "$0" = reset ] || { echo no leader has handed over, or one was missing for a while, so the task starts again; exit 1; }
                     - reset
         - text: etcd-3 is the leader
-          command: {node: etcd-2, run: [/ddsctl, node, etcdctl, endpoint, status], match: 'etcd-3:2379\s+\w+\s+\S+\s+true'}
+          command: {node: etcd-2, run: [/ddsctl, node, etcd-client, endpoint, status], match: 'etcd-3:2379\s+\w+\s+\S+\s+true'}
           within: 2s
         - text: the members have never been without a leader
           command: {node: admin, run: [bash, -ec, *elections, check]}
@@ -370,7 +370,7 @@ exercises:
         measure:
           steps:
             # A write through etcd-1 alone succeeds only when that member has caught up with the others.
-            - run: {node: etcd-1, run: [/ddsctl, node, etcdctl, --endpoints, "http://127.0.0.1:2379", --command-timeout, 20s, put, color, blue], timeout: 25s}
+            - run: {node: etcd-1, run: [/ddsctl, node, etcd-client, --endpoints, "http://127.0.0.1:2379", --command-timeout, 20s, put, color, blue], timeout: 25s}
             - run: *lead
           settle: 5s # until the view has shown the new leader
           history: &gap
@@ -424,9 +424,9 @@ exercises:
       all: true
       checks:
         - text: etcd-1's own data says winter
-          command: {node: etcd-1, run: [/ddsctl, node, etcdctl, --endpoints, "http://127.0.0.1:2379", get, season, --print-value-only, --consistency, s], match: "^winter$"}
+          command: {node: etcd-1, run: [/ddsctl, node, etcd-client, --endpoints, "http://127.0.0.1:2379", get, season, --print-value-only, --consistency, s], match: "^winter$"}
         - text: the cluster says summer
-          command: {node: etcd-2, run: [/ddsctl, node, etcdctl, --endpoints, "http://127.0.0.1:2379", get, season, --print-value-only], match: "^summer$"}
+          command: {node: etcd-2, run: [/ddsctl, node, etcd-client, --endpoints, "http://127.0.0.1:2379", get, season, --print-value-only], match: "^summer$"}
           within: 4s
     hints:
       - text: Which writes does `etcd-1` see, and which member can still write during the partition?

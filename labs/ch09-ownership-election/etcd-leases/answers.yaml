@@ -37,7 +37,7 @@ without-a-clock:
       commands: [*take, sleep 1, ddsctl fault inject pause contender-1 --for 5s, sleep 8]
       fails: keeps using the vault
     - about: the lock is deleted by hand, so no lease expires
-      commands: [*take, ddsctl lab exec etcd /ddsctl node etcdctl del locks/vault/owner, sleep 3]
+      commands: [*take, ddsctl lab exec etcd /ddsctl node etcd-client del locks/vault/owner, sleep 3]
       fails: renew its lease
       undo: [ddsctl lab restart etcd-leases contender-1]
   explanation: |

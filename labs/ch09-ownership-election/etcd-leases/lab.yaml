@@ -76,10 +76,10 @@ experiments:
         why: The owner stops 2.5 s after its last renewal, before its lease expires.
 
 try:
-  - run: ddsctl fault inject cut "$(ddsctl lab exec etcd /ddsctl node etcdctl get locks/vault/owner --print-value-only)<->etcd" --for 12s
+  - run: ddsctl fault inject cut "$(ddsctl lab exec etcd /ddsctl node etcd-client get locks/vault/owner --print-value-only)<->etcd" --for 12s
     about: for 12 s, it cannot renew its lease, but can still reach the vault
   - label: kill the owner
-    run: ddsctl fault inject kill "$(ddsctl lab exec etcd /ddsctl node etcdctl get locks/vault/owner --print-value-only)" --for 12s
+    run: ddsctl fault inject kill "$(ddsctl lab exec etcd /ddsctl node etcd-client get locks/vault/owner --print-value-only)" --for 12s
     about: the next owner has to wait until the lease expires
   - label: list the last owners
     run: curl -s http://127.0.0.1:20921/owners.txt | grep -E '^(NAME|contender)' | { read -r header; echo "$header"; tail -n 3; }

@@ -10,32 +10,39 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/ddsctl/ddsctl/images/node/etcdctl"
+	"github.com/ddsctl/ddsctl/images/node/etcdclient"
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 )
 
-// etcdctlOptions are the flags that all commands of etcdctl share.
-type etcdctlOptions struct {
+// etcdClientOptions are the flags that all commands of the etcd client share.
+type etcdClientOptions struct {
 	endpoints []string
 	timeout   time.Duration
 }
 
 const realEtcdctl = "The real etcdctl is in `ddsctl lab shell`."
 
-func newEtcdctlCommand(con *console.Console) *cobra.Command {
-	o := etcdctlOptions{endpoints: strings.Split(cmp.Or(os.Getenv("ETCDCTL_ENDPOINTS"), "http://127.0.0.1:2379"), ","), timeout: 5 * time.Second}
-	cmd := command.Group("etcdctl", "Read and write keys in etcd, for healthchecks and the checks of labs",
+// newFormerEtcdClientCommand has the name that the healthchecks in learners' stored copies of labs call.
+func newFormerEtcdClientCommand(con *console.Console) *cobra.Command {
+	cmd := newEtcdClientCommand(con)
+	cmd.Use, cmd.Hidden = "etcdctl", true
+	return cmd
+}
+
+func newEtcdClientCommand(con *console.Console) *cobra.Command {
+	o := etcdClientOptions{endpoints: strings.Split(cmp.Or(os.Getenv("ETCDCTL_ENDPOINTS"), "http://127.0.0.1:2379"), ","), timeout: 5 * time.Second}
+	cmd := command.Group("etcd-client", "Read and write keys in etcd, for healthchecks and the checks of labs",
 		"Reads and writes keys in etcd. This is a part of ddsctl with a few commands.\n"+realEtcdctl,
 		o.get(con), o.put(con), o.del(con), o.watch(con),
-		o.command("move-leader MEMBER", "Transfer the leadership to another member", 1, func(ctx context.Context, c *etcdctl.Client, args []string) error {
+		o.command("move-leader MEMBER", "Transfer the leadership to another member", 1, func(ctx context.Context, c *etcdclient.Client, args []string) error {
 			return c.MoveLeader(ctx, con.Stdout, args[0])
 		}),
-		command.Group("member", "Manage the members of the cluster", "Manages the members of the cluster.", o.command("list", "List the members", 0, func(ctx context.Context, c *etcdctl.Client, _ []string) error {
+		command.Group("member", "Manage the members of the cluster", "Manages the members of the cluster.", o.command("list", "List the members", 0, func(ctx context.Context, c *etcdclient.Client, _ []string) error {
 			return c.Members(ctx, con.Stdout)
 		})),
-		command.Group("endpoint", "Inspect the endpoints", "Inspects the endpoints.", o.command("status", "Show the status of each endpoint", 0, func(ctx context.Context, c *etcdctl.Client, _ []string) error {
+		command.Group("endpoint", "Inspect the endpoints", "Inspects the endpoints.", o.command("status", "Show the status of each endpoint", 0, func(ctx context.Context, c *etcdclient.Client, _ []string) error {
 			return c.Status(ctx, con.Stdout)
 		})),
 	)
@@ -51,9 +58,9 @@ func newEtcdctlCommand(con *console.Console) *cobra.Command {
 }
 
 // command returns a command that takes count arguments and sends a single request to the cluster.
-func (o *etcdctlOptions) command(use, short string, count int, ask func(context.Context, *etcdctl.Client, []string) error) *cobra.Command {
+func (o *etcdClientOptions) command(use, short string, count int, ask func(context.Context, *etcdclient.Client, []string) error) *cobra.Command {
 	return &cobra.Command{Use: use, Short: short, Args: command.Positional(cobra.ExactArgs(count)), RunE: func(cmd *cobra.Command, args []string) (err error) {
-		client, err := etcdctl.Connect(o.endpoints)
+		client, err := etcdclient.Connect(o.endpoints)
 		if err != nil {
 			return err
 		}
@@ -67,10 +74,10 @@ func (o *etcdctlOptions) command(use, short string, count int, ask func(context.
 	}}
 }
 
-func (o *etcdctlOptions) get(con *console.Console) *cobra.Command {
-	var options etcdctl.GetOptions
+func (o *etcdClientOptions) get(con *console.Console) *cobra.Command {
+	var options etcdclient.GetOptions
 	consistency := "l"
-	cmd := o.command("get KEY", "Print a key and its value", 1, func(ctx context.Context, c *etcdctl.Client, args []string) error {
+	cmd := o.command("get KEY", "Print a key and its value", 1, func(ctx context.Context, c *etcdclient.Client, args []string) error {
 		if options.Serializable = consistency == "s"; !options.Serializable && consistency != "l" {
 			return exit.Usagef("unknown consistency: --consistency %s: use l (linearizable) or s (serializable)", consistency)
 		}
@@ -84,25 +91,25 @@ func (o *etcdctlOptions) get(con *console.Console) *cobra.Command {
 	return cmd
 }
 
-func (o *etcdctlOptions) put(con *console.Console) *cobra.Command {
-	return o.command("put KEY VALUE", "Set a key", 2, func(ctx context.Context, c *etcdctl.Client, args []string) error {
+func (o *etcdClientOptions) put(con *console.Console) *cobra.Command {
+	return o.command("put KEY VALUE", "Set a key", 2, func(ctx context.Context, c *etcdclient.Client, args []string) error {
 		return c.Put(ctx, con.Stdout, args[0], args[1])
 	})
 }
 
-func (o *etcdctlOptions) del(con *console.Console) *cobra.Command {
+func (o *etcdClientOptions) del(con *console.Console) *cobra.Command {
 	var prefix bool
-	cmd := o.command("del KEY", "Delete a key", 1, func(ctx context.Context, c *etcdctl.Client, args []string) error {
+	cmd := o.command("del KEY", "Delete a key", 1, func(ctx context.Context, c *etcdclient.Client, args []string) error {
 		return c.Delete(ctx, con.Stdout, args[0], prefix)
 	})
 	cmd.Flags().BoolVar(&prefix, "prefix", false, "get all keys with this prefix")
 	return cmd
 }
 
-func (o *etcdctlOptions) watch(con *console.Console) *cobra.Command {
+func (o *etcdClientOptions) watch(con *console.Console) *cobra.Command {
 	var prefix bool
 	var count int
-	cmd := o.command("watch KEY", "Print every change of a key", 1, func(ctx context.Context, c *etcdctl.Client, args []string) error {
+	cmd := o.command("watch KEY", "Print every change of a key", 1, func(ctx context.Context, c *etcdclient.Client, args []string) error {
 		return c.Watch(ctx, con.Stdout, args[0], prefix, count)
 	})
 	cmd.Flags().BoolVar(&prefix, "prefix", false, "watch all keys with this prefix")

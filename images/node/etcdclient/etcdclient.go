@@ -1,10 +1,10 @@
-// Package etcdctl is an etcd client with a small part of the features of the program etcdctl, and the same output.
+// Package etcdclient is a small etcd client for healthchecks and the checks of labs. It prints what etcdctl prints.
 //
-//	client, err := etcdctl.Connect([]string{"http://etcd:2379"})
-//	err = client.Get(ctx, os.Stdout, "app/", etcdctl.GetOptions{Prefix: true})
+//	client, err := etcdclient.Connect([]string{"http://etcd:2379"})
+//	err = client.Get(ctx, os.Stdout, "app/", etcdclient.GetOptions{Prefix: true})
 //
 // README.md describes its interface.
-package etcdctl
+package etcdclient
 
 import (
 	"context"

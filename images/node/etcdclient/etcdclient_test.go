@@ -1,4 +1,4 @@
-package etcdctl
+package etcdclient
 
 import (
 	"context"
