@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -108,6 +109,9 @@ func services(t *testing.T) map[string]http.Handler {
 	}
 }
 
+// removedServices lists the released packages whose roles were removed when the last lab stopped using them.
+var removedServices = []string{}
+
 // variable is a part of a route that the client chooses, for example {name}.
 var variable = regexp.MustCompile(`\{[^$}]*\}`)
 
@@ -133,6 +137,11 @@ func eachReleasedRoute(t *testing.T, check func(name string, service router, pat
 			if !ours {
 				continue // internal/class/server has its own test
 			}
+			if slices.Contains(removedServices, name) {
+				require.NoDirExists(t, name)
+				continue
+			}
+
 			service, ok := served[name].(router)
 			require.True(t, ok, "%s has no routes", folder)
 			for _, pattern := range patterns {

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -144,6 +145,21 @@ func requireKept(t *testing.T, released []byte, value any) {
 	require.Empty(t, lost(then, now, ""), "these keys were read from a released file and are lost or changed")
 }
 
+// removedRoles lists the released roles of `ddsctl node` that were removed when the last lab stopped using them.
+var removedRoles = []string{}
+
+func TestARemovedRoleIsGoneAndHasAnUpgradeStep(t *testing.T) {
+	root := newRoot()
+	changelog := string(contents(t, repository+"CHANGELOG.md"))
+	for _, name := range removedRoles {
+		require.True(t, strings.HasPrefix(name, "node "), "only a role may be removed, and `ddsctl %s` is none", name)
+		if cmd, err := resolveIn(root, call{args: strings.Fields(name)}); err == nil {
+			require.NotEqual(t, "ddsctl "+name, cmd.CommandPath(), "this role still exists")
+		}
+		require.True(t, strings.Contains(changelog, name+"`"), "CHANGELOG.md needs a step for `ddsctl %s`", name)
+	}
+}
+
 func TestEveryReleasedCommandHasItsFlags(t *testing.T) {
 	root := newRoot()
 	eachRelease(t, "commands.json", func(t *testing.T, path string) {
@@ -151,6 +167,10 @@ func TestEveryReleasedCommandHasItsFlags(t *testing.T) {
 		read(t, path, &commands)
 		require.NotEmpty(t, commands)
 		for name, flags := range commands {
+			if slices.Contains(removedRoles, name) {
+				continue
+			}
+
 			cmd, err := resolveIn(root, call{args: strings.Fields(name)})
 			if err != nil || strings.TrimSpace(strings.TrimPrefix(cmd.CommandPath(), "ddsctl")) != name {
 				t.Errorf("the released command `ddsctl %s` is gone: keep it as a hidden command that calls the new one", name)
