@@ -40,6 +40,9 @@ func TestTheFirstPageSaysWhatWasMeasured(t *testing.T) {
 			s.Traffic[0].Steady = &telemetry.Steady{Asked: 100, Achieved: 100, Succeeded: 40,
 				Errors: map[string]float64{"no_connection": 42, "timeout": 18}}
 		},
+		`errors 0 % \(client at limit\)`: func(_ *Model, s *telemetry.Snapshot) {
+			s.Traffic[0].Steady = &telemetry.Steady{Asked: 100, Achieved: 100, Succeeded: 100, Queued: 80}
+		},
 		`(?s)no answer for visitors.*traffic visitors.*page 2: `: func(_ *Model, s *telemetry.Snapshot) {
 			s.Traffic = append(s.Traffic, telemetry.Traffic{Workload: "visitors", Asked: 50, InFlight: 90})
 		},

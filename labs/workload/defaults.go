@@ -12,24 +12,22 @@ const defaultConnections = 16
 // ConnectionLimit returns the maximum number of connections to each target.
 func (s Spec) ConnectionLimit() int { return max(s.Connections, s.MaxConnections) }
 
-// FollowDemand returns the Spec with a limit that lets the connections of an open loop follow the demand. If the Spec
-// already has a number of connections, it is not changed.
+// FollowDemand returns the Spec with a single connection to start from, unless it is a closed loop or has a number of
+// connections.
 func (s Spec) FollowDemand() Spec {
-	if s.Loop == LoopClosed || s.Connections > 0 || s.MaxConnections > 0 {
-		return s
-	}
-	s.MaxConnections = 1000
-	if target, err := ParseTarget(first(s.Target)); err == nil {
-		switch target.Protocol {
-		case MySQL, Postgres, Kafka: // their servers allow few connections: 100 for PostgreSQL, 151 for MySQL
-			s.MaxConnections = 64
-		default:
-		}
-	}
-	if streams := max(s.Streams, 1) * max(len(s.Target), 1); s.MaxConnections*streams > maxWorkers {
-		s.MaxConnections = max(maxWorkers/streams, 1)
+	if s.Loop != LoopClosed {
+		fill(&s.Connections, 1)
 	}
 	return s
+}
+
+// defaultLimit returns how far the connections of an open loop may grow if max_connections is not set.
+func (s Spec) defaultLimit(protocol Protocol) int {
+	limit := 1000
+	if protocol == MySQL || protocol == Postgres || protocol == Kafka {
+		limit = 64 // their servers allow few connections: 100 for PostgreSQL, 151 for MySQL
+	}
+	return max(s.Connections, min(limit, maxWorkers/max(s.Streams*len(s.Target), 1)))
 }
 
 // WithDefaults returns the Spec with defaults for all missing values. It does not change existing values, and is
@@ -56,6 +54,9 @@ func (s Spec) WithDefaults() Spec {
 	}
 	fill(&s.Connections, defaultConnections)
 	fill(&s.Streams, 1)
+	if s.Loop == LoopOpen {
+		fill(&s.MaxConnections, s.defaultLimit(protocol))
+	}
 	fill(&s.MaxInFlight, 10_000)
 	fill(&s.Timeout, Duration(2*time.Second))
 	fill(&s.Seed, 1)

@@ -57,7 +57,8 @@ func (s Spec) Validate() error {
 		c.add("arrival", "a closed loop has no arrival process: leave it out, or use loop: open")
 	}
 	c.between("connections", float64(s.Connections), 1, maxConnections)
-	if s.MaxConnections != 0 {
+	isFixedPool := s.Loop == LoopOpen && s.MaxConnections == s.Connections // whose size has just been checked
+	if s.MaxConnections != 0 && !isFixedPool {
 		c.between("max_connections", float64(s.MaxConnections), float64(min(max(s.Connections, 1), maxConnections)), maxConnections)
 		if s.Loop == LoopClosed {
 			c.add("max_connections", "a closed loop always uses the same number of connections: use connections instead")

@@ -24,10 +24,11 @@ type Spec struct {
 	Loop Loop `json:"loop,omitempty" yaml:"loop,omitempty" jsonschema:"enum=open,enum=closed"`
 	// Arrival is the arrival process of an open loop.
 	Arrival Arrival `json:"arrival,omitzero" yaml:"arrival,omitempty"`
-	// Connections is the number of connections to each target. Default: 16, or 1 with max_connections.
+	// Connections is the number of connections to each target. An open loop opens more if it needs them. Default: 16,
+	// or 1 with max_connections.
 	Connections int `json:"connections,omitempty" yaml:"connections,omitempty" jsonschema:"minimum=1,maximum=10000"`
-	// MaxConnections lets the connections of an open loop follow the demand: if all are busy when a request is due,
-	// another one is opened, up to this number for each target. Default: always use the number in connections.
+	// MaxConnections limits the connections of an open loop to each target. With the same number as in connections,
+	// they are a fixed pool. Default: 1000, or 64 for SQL and Kafka.
 	MaxConnections int `json:"max_connections,omitempty" yaml:"max_connections,omitempty" jsonschema:"minimum=1,maximum=10000"`
 	// Streams is the number of concurrent requests per connection, if the protocol supports that (HTTP/2, etcd,
 	// and Redis, which calls it pipelining). Default: 1.

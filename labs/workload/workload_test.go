@@ -194,7 +194,7 @@ func TestAChangeIsCheckedAgainstItsWorkload(t *testing.T) {
 	require.Error(t, workload.Change{Rate: &rate, Arrival: &workload.Arrival{Rate: 3}}.Validate(open))
 	require.Error(t, workload.Change{Mix: []workload.Operation{{Operation: "request"}}}.Validate(open))
 	closed := open
-	closed.Loop = workload.LoopClosed
+	closed.Loop, closed.MaxConnections = workload.LoopClosed, 0
 	closed.Arrival = workload.Arrival{}
 	require.NoError(t, closed.Validate())
 	require.ErrorContains(t, workload.Change{Rate: &rate}.Validate(closed), "closed loop")

@@ -209,6 +209,7 @@ type Steady struct {
 	Achieved  float64            `json:"achieved"`
 	Succeeded float64            `json:"succeeded"`
 	Dropped   float64            `json:"dropped"`
+	Queued    float64            `json:"queued,omitempty"`
 	Latency   Latency            `json:"latency"`
 	Errors    map[string]float64 `json:"errors,omitempty"`
 	Targets   []TargetTraffic    `json:"targets,omitempty"`
@@ -220,7 +221,7 @@ type Steady struct {
 func (t Traffic) Steadied() Traffic {
 	if s := t.Steady; s != nil {
 		t.Completed, t.Asked, t.Achieved, t.Succeeded, t.Dropped = s.Completed, s.Asked, s.Achieved, s.Succeeded, s.Dropped
-		t.Latency, t.Errors, t.Targets, t.Stats = s.Latency, s.Errors, s.Targets, s.Stats
+		t.Queued, t.Latency, t.Errors, t.Targets, t.Stats = s.Queued, s.Latency, s.Errors, s.Targets, s.Stats
 	}
 	return t
 }

@@ -158,7 +158,9 @@ type Traffic struct {
 	// OtherTargets is the number of further addresses that share the workload's requests with Target.
 	OtherTargets int `json:"other_targets,omitempty"`
 	// Dropped is the number of requests per second that were due but never sent, because too many were in flight.
-	Dropped   float64            `json:"dropped"`
+	Dropped float64 `json:"dropped"`
+	// Queued is the number of requests per second that had to wait because of the workload's limit of connections.
+	Queued    float64            `json:"queued,omitempty"`
 	Latency   Latency            `json:"latency"`           // from the intended send time
 	Service   Latency            `json:"service"`           // from the actual send time
 	Errors    map[string]float64 `json:"errors,omitempty"`  // per second, by kind: timeout, refused, reset, protocol, ...

@@ -19,6 +19,7 @@ func (s *Steadier) Changed(ago time.Duration) { s.window.Announce(ago) }
 // requests under "".
 func (s *Steadier) Add(t Traffic, period time.Duration, latencies map[string][]Bucket) *Steady {
 	const errors, asked, dropped, completed, failed, stat, weight = "errors", "asked", "dropped", "completed", "failed", "stat", "weight"
+	const queued = "queued"
 	key := func(kind, name string) steady.Key { return steady.Key{Kind: kind, Name: name} }
 	histogram := func(name string) (h steady.Histogram) {
 		for _, b := range latencies[name] {
@@ -30,6 +31,7 @@ func (s *Steadier) Add(t Traffic, period time.Duration, latencies map[string][]B
 	slot := steady.Slot{Period: period, Requests: n, Ended: n, Failed: float64(t.Failed), Latency: histogram(""),
 		Counts: map[steady.Key]float64{key(asked, ""): t.Asked * period.Seconds(), key(dropped, ""): t.Dropped * period.Seconds()},
 		Parts:  map[string]steady.Histogram{}}
+	slot.Counts[key(queued, "")] = t.Queued * period.Seconds()
 	slot.Latency.Seconds = t.Latency.Mean * float64(t.Latency.Count)
 	for kind, rate := range t.Errors {
 		slot.Counts[key(errors, kind)] = rate * period.Seconds()
@@ -47,7 +49,7 @@ func (s *Steadier) Add(t Traffic, period time.Duration, latencies map[string][]B
 	count := func(kind, name string) float64 { return sum.Counts[key(kind, name)] }
 	result := &Steady{Period: sum.Period, Completed: uint64(sum.Ended), Achieved: sum.Rate(sum.Ended), Succeeded: sum.Rate(sum.Ended - sum.Failed),
 		Asked: sum.Rate(count(asked, "")), Dropped: sum.Rate(count(dropped, "")), Latency: Latency(sum.Latency()),
-		Errors: sum.Rates(errors), Stats: sum.Rates(weight)}
+		Errors: sum.Rates(errors), Stats: sum.Rates(weight), Queued: sum.Rate(count(queued, ""))}
 	for name := range result.Stats {
 		result.Stats[name] = count(stat, name) / count(weight, name)
 	}

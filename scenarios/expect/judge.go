@@ -23,6 +23,16 @@ type Run struct {
 	Totals []telemetry.Traffic
 }
 
+// AtClientLimit reports whether a workload, or any if the name is "", was at the limit of ddsctl's client in the run.
+func (r Run) AtClientLimit(workload string) bool {
+	during := slices.DeleteFunc(slices.Clone(r.Snapshots), func(s telemetry.Snapshot) bool {
+		return s.Time.Before(r.Start) || s.Time.After(r.End)
+	})
+	return slices.ContainsFunc(telemetry.AtClientLimit(during), func(name string) bool {
+		return workload == "" || name == workload
+	})
+}
+
 // Judge evaluates the expectation over the run. A request belongs to the window in which it was due. The verdict is
 // Unknown if it depends on open requests (see Settled), or if it would hold for too few requests.
 func (e Expectation) Judge(run Run) Result {

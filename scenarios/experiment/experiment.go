@@ -132,6 +132,8 @@ type Result struct {
 	Value float64 `json:"value"`
 	// AtLeast is true if the value was still growing when the measurement ended.
 	AtLeast bool `json:"at_least,omitempty"`
+	// ClientLimit is true if a limit of ddsctl's client has delayed or dropped requests that the value is about.
+	ClientLimit bool `json:"client_limit,omitempty"`
 	// Noise is how far chance can have moved the value.
 	Noise float64 `json:"noise"`
 	// Requests is the number of requests that were due in the window, of which Failed have failed.

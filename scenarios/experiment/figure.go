@@ -5,6 +5,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -68,10 +69,14 @@ const atLeast = "at least "
 
 // Text returns the value of a result for an experiment's figure, as a row shows it.
 func (r Result) Text(e format.Experiment) string {
+	text := Text(e, r.Value)
 	if r.AtLeast {
-		return atLeast + Text(e, r.Value)
+		text = atLeast + text
 	}
-	return Text(e, r.Value)
+	if r.ClientLimit {
+		text += " (" + telemetry.ClientLimit + ")"
+	}
+	return text
 }
 
 // Figures describes a trial's figures beside the control's.

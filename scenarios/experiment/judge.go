@@ -93,6 +93,7 @@ func judgePhase(e format.Experiment, t Trial) Result {
 		return r
 	}
 	r.Service = serviceIn(window)
+	r.ClientLimit = isOfRequests(e) && window.AtClientLimit(subjectOf(e).Workload)
 
 	value, err := expect.CompileValue(e.Value)
 	measured := t.Printed != nil

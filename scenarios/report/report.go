@@ -159,6 +159,7 @@ type runView struct {
 	Symbol            string
 	Figures           []number
 	Strain            string // a warning if the machine was busy
+	ClientLimit       string // a warning if ddsctl's client has made the figures worse
 	Traffic           []trafficView
 	Links             linksView
 	Judged            []judged
@@ -182,7 +183,8 @@ func viewOf(r record.Record, s scales) (runView, error) {
 	}
 	v := runView{Record: r, Name: name, Took: clock(r.Duration()), Began: r.Start.UTC().Format(time.RFC1123), Symbol: symbols[r.Verdict],
 		Figures: headline(r), Strain: hostload.Of(r.Snapshots).Warning(),
-		Traffic: trafficOf(r), Links: linksOf(r), Problems: problemsOf(r),
+		ClientLimit: telemetry.ClientLimitWarning(telemetry.AtClientLimit(r.Snapshots)),
+		Traffic:     trafficOf(r), Links: linksOf(r), Problems: problemsOf(r),
 		pictures: map[string]template.HTML{}}
 	for _, e := range r.Expectations {
 		v.Judged = append(v.Judged, judged{e, symbols[e.Verdict], clock(e.From) + " – " + clock(e.To)})

@@ -108,6 +108,7 @@ func (s *survey) service(ctx context.Context, w workload.Spec, service string) (
 	}
 	s.show(service)
 	w.Loop, w.Arrival, w.Connections, w.Duration = workload.LoopClosed, workload.Arrival{}, crowd, workload.Duration(rush)
+	w.MaxConnections = 0
 	many, err := s.ask(ctx, w)
 	if err != nil {
 		return 0, fmt.Errorf("measure %s: %w", service, err)

@@ -33,7 +33,7 @@ type collector struct {
 }
 
 // totals are counts since the start.
-type totals struct{ scheduled, dropped uint64 }
+type totals struct{ scheduled, dropped, queued uint64 }
 
 func newCollector(e *engine, s shape) *collector {
 	return &collector{engine: e, window: newTally(s), second: newTally(s), whole: newTally(s), latest: e.emptyTraffic()}
@@ -59,7 +59,7 @@ func (c *collector) run(ctx context.Context) {
 }
 
 func (e *engine) totals() totals {
-	return totals{scheduled: e.scheduled.Load(), dropped: e.dropped.Load()}
+	return totals{scheduled: e.scheduled.Load(), dropped: e.dropped.Load(), queued: e.queued.Load()}
 }
 
 // gather ends a window.

@@ -124,7 +124,7 @@ func TestRequestsPreferTheConnectionThatIsOpen(t *testing.T) {
 func TestAFixedPoolUsesAllItsConnectionsInTurn(t *testing.T) {
 	s := newStore(t)
 	var opened atomic.Int64
-	run := start(t, workload.Spec{Target: target(s.url()), Arrival: never, Connections: 6},
+	run := start(t, workload.Spec{Target: target(s.url()), Arrival: never, Connections: 6, MaxConnections: 6},
 		counting(s.address, &opened))
 	defer run.Stop()
 	oneByOne(t, run, 1) // a second request could reuse this connection if no other worker has started yet

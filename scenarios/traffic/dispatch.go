@@ -135,7 +135,7 @@ func (d *dispatcher) offer() {
 		return
 	}
 	t := e.targets[d.turn]
-	e.occupy(t)
+	e.occupy(t, d.due)
 	d.turn++
 	if d.turn == len(e.targets) {
 		d.turn = 0

@@ -37,6 +37,7 @@ type engine struct {
 	inFlight  atomic.Int64
 	scheduled atomic.Uint64
 	dropped   atomic.Uint64
+	queued    atomic.Uint64 // had to wait, because their target had all the connections that it may have
 	// arrivalsEnded is when the last request could become due. It is 0 before that.
 	arrivalsEnded atomic.Int64
 	nextDue       time.Duration // when the request after the last one would have been due, if their number is limited

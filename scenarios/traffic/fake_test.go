@@ -78,8 +78,9 @@ func TestWaitingRequestsTimeOutWhileAllConnectionsAreBlocked(t *testing.T) {
 		return s, nil
 	}))
 	spec := workload.Spec{Target: target("mysql://x"), Connections: 1, Arrival: workload.Arrival{Rate: 100},
-		Timeout: lasting(50 * time.Millisecond),
-		Mix:     []workload.Operation{{Operation: workload.Statement, Statement: "ask"}}}
+		MaxConnections: 1,
+		Timeout:        lasting(50 * time.Millisecond),
+		Mix:            []workload.Operation{{Operation: workload.Statement, Statement: "ask"}}}
 	run := start(t, spec, func(o *traffic.Options) { o.Protocols = &table })
 	waitFor(t, run, func(r traffic.Report) bool { return r.TotalFailed >= 5 })
 	r := run.Report()

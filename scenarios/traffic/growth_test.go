@@ -1,9 +1,12 @@
 package traffic_test
 
 import (
+	"net"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -103,4 +106,51 @@ func TestTheStatusesOfSuccessesAreCountedToo(t *testing.T) {
 		}
 		require.Equal(t, map[string]uint64{"status_500": parts["POST /order"].Count, "body": parts["GET /item (2)"].Count, "status_200": parts["GET /item (3)"].Count}, errors)
 	}
+}
+
+// A lab's workload names a few connections. A slow server must not make the users' requests wait or fail in the client.
+func TestTheConnectionsOfAWorkloadGrowUnlessTheyAreAFixedPool(t *testing.T) {
+	spec := workload.Spec{Target: target(crowd(t, 50)), Arrival: workload.Arrival{Rate: 200}, Connections: 32,
+		Duration: lasting(time.Second), Timeout: lasting(30 * time.Second)}
+	r := start(t, spec).Wait()
+	balanced(t, r)
+	require.Equal(t, uint64(200), r.TotalSucceeded, "%+v", r.Errors)
+	require.False(t, r.Traffic().AtClientLimit())
+	require.NotContains(t, reportText(t, r), "client at limit")
+
+	spec.Target, spec.MaxConnections, spec.Timeout = target(crowd(t, 50)), 32, lasting(500*time.Millisecond)
+	r = start(t, spec).Wait()
+	balanced(t, r)
+	require.Equal(t, 32, r.Connections)
+	require.True(t, r.Traffic().AtClientLimit())
+	require.Regexp(t, `client at limit: \d+ had to wait, because all 32 connections were in use`, reportText(t, r))
+}
+
+func reportText(t *testing.T, r traffic.Report) string {
+	t.Helper()
+	var text strings.Builder
+	require.NoError(t, r.Write(&text, traffic.Style{}))
+	return text.String()
+}
+
+func TestConnectionsThatAreNoLongerNeededAreClosed(t *testing.T) {
+	var open, arrived atomic.Int64
+	thawed := make(chan struct{})
+	s := httptest.NewUnstartedServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+		if arrived.Add(1) == 60 {
+			close(thawed)
+		}
+		<-thawed
+	}))
+	s.Config.ConnState = func(_ net.Conn, state http.ConnState) {
+		open.Add(map[http.ConnState]int64{http.StateNew: 1, http.StateClosed: -1}[state])
+	}
+	s.Start()
+	t.Cleanup(s.Close)
+
+	run := start(t, workload.Spec{Target: target(s.URL), Arrival: workload.Arrival{Rate: 100}, Connections: 4})
+	defer run.Stop()
+	<-thawed
+	require.Eventually(t, func() bool { return open.Load() < 20 }, time.Minute, 10*time.Millisecond)
+	require.GreaterOrEqual(t, run.Report().Connections, 60)
 }

@@ -6,11 +6,11 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
 )
 
-// smallPool is the largest fixed number of connections that requests open one by one. With more, nearly every request
+// smallPool is the largest number of connections that requests open one by one. With more, nearly every request
 // of a slow workload would pay for a handshake.
 const smallPool = 16
 
-// pool keeps a large, fixed number of connections open in an open loop, as an application's pool does. It waits for a
+// pool keeps a large number of connections open in an open loop, as an application's pool does. It waits for a
 // sign that the server keeps connections, because one that does not would block on each unused one.
 type pool struct {
 	fill chan struct{} // closed when connections are to be opened in advance

@@ -42,6 +42,7 @@ type Report struct {
 
 	Scheduled      uint64 `json:"total_scheduled"`
 	Dropped        uint64 `json:"total_dropped"` // were due but not sent, because too many were in flight
+	Queued         uint64 `json:"total_queued"`  // had to wait, because of the limit of connections
 	Sent           uint64 `json:"total_sent"`
 	TotalSucceeded uint64 `json:"total_succeeded"`
 	TotalFailed    uint64 `json:"total_failed"`
@@ -122,8 +123,8 @@ func (e *engine) reportOf(p *period) Report {
 	r := Report{
 		Workload: spec.Name, State: is, Protocol: known.Protocol, Loop: string(spec.Loop), MaxConnections: spec.ConnectionLimit(), Streams: spec.Streams, Seed: spec.Seed, Started: began.Add(p.from),
 		Scheduled: c.seen.scheduled - p.before.scheduled, Dropped: c.seen.dropped - p.before.dropped, Sent: t.sent, TotalSucceeded: t.succeeded, TotalFailed: t.failed, Canceled: t.canceled,
-		InFlight: int(e.inFlight.Load()),
-		Latency:  latencyOf(t.latency), Service: latencyOf(t.service), Delay: latencyOf(t.delay), Lateness: latencyOf(t.lateness), Histogram: buckets(t.latency),
+		InFlight: int(e.inFlight.Load()), Queued: c.seen.queued - p.before.queued,
+		Latency: latencyOf(t.latency), Service: latencyOf(t.service), Delay: latencyOf(t.delay), Lateness: latencyOf(t.lateness), Histogram: buckets(t.latency),
 		Errors: []ErrorCount{}, Hits: t.hits, Misses: t.misses,
 		Series: slices.DeleteFunc(slices.Clone(c.series), func(second Point) bool { return second.At < p.from }),
 	}
@@ -198,7 +199,7 @@ func (r Report) Traffic() telemetry.Traffic {
 		TotalSent: r.Sent, TotalSucceeded: r.TotalSucceeded, TotalFailed: r.TotalFailed,
 	}
 	if seconds := r.Elapsed.Seconds(); seconds > 0 {
-		t.Dropped = float64(r.Dropped) / seconds
+		t.Dropped, t.Queued = float64(r.Dropped)/seconds, float64(r.Queued)/seconds
 	}
 	if len(r.Targets) > 0 {
 		t.Target, t.OtherTargets = r.Targets[0], len(r.Targets)-1

@@ -23,6 +23,8 @@ type target struct {
 	queue     queue           // open loop only
 	links     []*link         // only the dispatcher adds links
 	size      atomic.Int64    // number of links
+	busy      atomic.Int64    // requests of an open loop that are waiting or in progress
+	capacity  int64           // how many of them the limit of connections allows to be in progress
 	connected atomic.Int64
 	failure   atomic.Pointer[error] // of the last attempt to connect
 	growth    *growth               // nil if the number of links is fixed
@@ -63,7 +65,7 @@ func newTargets(options Options) ([]*target, error) {
 			return nil, err
 		}
 		t := &target{index: i, name: workload.Target{URL: spec.Target[i]}.Redacted(), spoken: spoken}
-		t.config = config
+		t.config, t.capacity = config, int64(spec.ConnectionLimit()*spec.Streams)
 		if spec.Loop == workload.LoopOpen {
 			t.queue.ready = make(chan struct{}, spec.MaxInFlight)
 		}
@@ -72,7 +74,8 @@ func newTargets(options Options) ([]*target, error) {
 		}
 		if spec.ConnectionLimit() > spec.Connections && spec.Loop == workload.LoopOpen {
 			t.growth = newGrowth(spec)
-		} else if spec.Connections > smallPool && spec.Loop == workload.LoopOpen {
+		}
+		if spec.Connections > smallPool && spec.Loop == workload.LoopOpen {
 			t.pool = &pool{fill: make(chan struct{})}
 		}
 		all = append(all, t)
@@ -266,11 +269,18 @@ func (l *link) retire(h *held) {
 	}
 }
 
-// close closes the connection, which ends the request in progress.
+// close closes the connection for good, which ends the request in progress.
 func (l *link) close() {
 	l.mu.Lock()
-	defer l.mu.Unlock()
 	l.closed = true
+	l.mu.Unlock()
+	l.hangUp()
+}
+
+// hangUp closes the connection. A later request can open another one.
+func (l *link) hangUp() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	if h := l.held; h != nil {
 		l.retire(h)
 		_ = h.conn.Close()

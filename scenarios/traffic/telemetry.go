@@ -44,7 +44,8 @@ func fixedRate(spec workload.Spec) *float64 {
 func (c *collector) describe(took time.Duration, so totals) telemetry.Traffic {
 	t := c.engine.emptyTraffic()
 	t.InFlight = int(c.engine.inFlight.Load())
-	due := totals{scheduled: so.scheduled - c.seen.scheduled, dropped: so.dropped - c.seen.dropped}
+	due := totals{scheduled: so.scheduled - c.seen.scheduled, dropped: so.dropped - c.seen.dropped,
+		queued: so.queued - c.seen.queued}
 	c.window.describe(&t, took, due, c.engine.targets, c.engine.options.Exact)
 	t.Late = latencyOf(c.window.lateness).Max
 	t.TotalSent, t.TotalSucceeded, t.TotalFailed = c.whole.sent, c.whole.succeeded, c.whole.failed
@@ -61,7 +62,7 @@ func (t *tally) describe(told *telemetry.Traffic, took time.Duration, due totals
 	told.Completed, told.Failed = t.succeeded+t.failed, t.failed
 	told.Statuses = t.responses()
 	told.Achieved, told.Succeeded = rate(t.succeeded+t.failed), rate(t.succeeded)
-	told.Dropped = rate(due.dropped)
+	told.Dropped, told.Queued = rate(due.dropped), rate(due.queued)
 	told.Latency, told.Service = latencyOf(t.latency), latencyOf(t.service)
 	for kind, f := range t.errors {
 		if f.count == 0 {

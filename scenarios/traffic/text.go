@@ -135,6 +135,10 @@ func (w *writer) requests(r Report) {
 	if r.Dropped > 0 {
 		w.line("", "dropped: max_in_flight requests were in flight when these were due")
 	}
+	if r.Queued > 0 {
+		w.line("", "%s: %d had to wait, because all %d connections were in use",
+			w.style.Bad(telemetry.ClientLimit), r.Queued, r.MaxConnections)
+	}
 	if r.Resent > 0 {
 		w.line("", "%d sent twice: the server had closed an idle connection (--no-resend)", r.Resent)
 	}

@@ -92,7 +92,8 @@ func TestAStalledServerIsChargedWithEverybodyWhoWaited(t *testing.T) {
 
 func TestATargetThatVanishesCostsErrorsAndIsFoundAgain(t *testing.T) {
 	s := newStore(t)
-	run := start(t, workload.Spec{Target: target(s.url()), Arrival: workload.Arrival{Rate: 500}, Connections: 4, Timeout: lasting(time.Second)})
+	run := start(t, workload.Spec{Target: target(s.url()), Arrival: workload.Arrival{Rate: 500}, Connections: 4,
+		MaxConnections: 4, Timeout: lasting(time.Second)})
 	waitFor(t, run, func(r traffic.Report) bool { return r.TotalSucceeded > 100 })
 	s.vanish()
 	waitFor(t, run, func(r traffic.Report) bool { return r.TotalFailed > 100 })
@@ -129,7 +130,8 @@ func TestAServerThatFallsSilentCostsTimeoutsAndDrops(t *testing.T) {
 	s := newStore(t)
 	s.on(func([]string) bool { return true })
 	r := start(t, workload.Spec{Target: target(s.url()), Arrival: workload.Arrival{Rate: 1000}, Duration: lasting(700 * time.Millisecond), Connections: 3,
-		MaxInFlight: 50, Timeout: lasting(200 * time.Millisecond)}).Wait()
+		MaxConnections: 3,
+		MaxInFlight:    50, Timeout: lasting(200 * time.Millisecond)}).Wait()
 	balanced(t, r)
 	require.Zero(t, r.TotalSucceeded)
 	require.Greater(t, r.Dropped, uint64(300), "three connections and fifty in flight take few of 700")
@@ -249,7 +251,8 @@ func TestTheSameSeedAsksTheSameKeysInTheSameOrder(t *testing.T) {
 	ask := func(seed uint64) []string {
 		s := newStore(t)
 		start(t, workload.Spec{Target: target(s.url()), Connections: 1, Arrival: workload.Arrival{Process: workload.ProcessPoisson, Rate: 2000}, Seed: seed,
-			Duration: lasting(200 * time.Millisecond), Keys: workload.Keys{Distribution: workload.KeysZipfian}}).Wait()
+			MaxConnections: 1,
+			Duration:       lasting(200 * time.Millisecond), Keys: workload.Keys{Distribution: workload.KeysZipfian}}).Wait()
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		return s.asked

@@ -54,6 +54,9 @@ func (w *worker) serveNext(ctx context.Context) bool {
 	}
 	w.serve(ctx, w.target.queue.take())
 	w.engine.leave(w.target)
+	if g := w.target.growth; g != nil && w.link.streams == 1 && g.hasSurplus() {
+		w.link.hangUp()
+	}
 	return true
 }
 
@@ -62,7 +65,7 @@ func (w *worker) serveNext(ctx context.Context) bool {
 func (w *worker) connect(ctx context.Context) bool {
 	t := w.target
 	if t.growth != nil {
-		t.growth.park()
+		t.growth.park(&t.busy)
 	}
 	var fill <-chan struct{}
 	if t.pool != nil && !w.engine.over.Load() {

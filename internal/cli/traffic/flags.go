@@ -67,7 +67,7 @@ func (f *workloadFlags) add(cmd *cobra.Command) {
 	flags.StringVar(&f.unixSocket, "unix-socket", "", "connect to this Unix socket instead of the URL's host")
 	flags.BoolVar(&f.closed, "closed", false, "closed loop: each connection sends its next request after it received a response")
 	flags.IntVarP(&f.connections, "connections", "c", 0,
-		"connections per target (default: as many as needed; 16 with --closed)")
+		"fixed number of connections per target (default: as many as needed; 16 with --closed)")
 	flags.IntVar(&f.maxConnections, "max-connections", 0, "open more connections if all are busy, up to this number per target (default 1000; 64 for databases and Kafka)")
 	flags.IntVar(&f.streams, "streams", 0, "concurrent requests per connection, for HTTP/2, etcd and Redis (default 1)")
 	flags.IntVar(&f.perConnection, "requests-per-connection", 0, "close a connection after this many requests (default never)")
@@ -179,6 +179,9 @@ func (f *workloadFlags) spec(stdin io.Reader, flags changed, targets []string) (
 	set("insecure", func() { spec.TLS.Insecure = f.insecure })
 	if err := f.load(&spec, flags); err != nil {
 		return spec, err
+	}
+	if flags.Changed("connections") && spec.MaxConnections == 0 && spec.Loop != workload.LoopClosed {
+		spec.MaxConnections = spec.Connections
 	}
 	if strings.HasPrefix(f.body, "@") {
 		body, err := fileOrText(stdin, f.body)

@@ -378,9 +378,10 @@ func trafficWatch(ctx context.Context, con *console.Console, c *trafficclient.Cl
 func printStatuses(con *console.Console, all []trafficclient.Status) error {
 	all = redacted(all)
 	rows := make([][]string, 0, len(all))
+	var limited []string
 	for _, s := range all {
 		row := []string{s.Workload.Name, string(s.State), strings.Join(s.Workload.Target, " "), "-", "-", "-", "-", "-", "-"}
-		over := "-"
+		over, isLimited := "-", false
 		switch {
 		case s.Error != "":
 			row[1] += ": " + s.Error
@@ -389,18 +390,27 @@ func printStatuses(con *console.Console, all []trafficclient.Status) error {
 			if now.Steady != nil {
 				over = now.Steady.Period.Round(time.Second / 2).String()
 			}
+			isLimited = now.AtClientLimit()
 			p50, p99 := percentiles(now.Latency)
 			row = append(row[:3], asked(now.Loop, now.Asked), numfmt.PreciseRate(now.Achieved), p50, p99,
 				numfmt.PrecisePercent(now.ErrorRate()), numfmt.PreciseRate(now.Dropped))
 		case s.Report != nil:
+			isLimited = s.Report.Traffic().AtClientLimit()
 			p50, p99 := percentiles(s.Report.Latency)
 			row = append(row[:3], asked(s.Report.Loop, s.Report.Asked), numfmt.PreciseRate(s.Report.Achieved), p50, p99,
 				numfmt.PrecisePercent(s.Report.ErrorRate()), fmt.Sprint(s.Report.Dropped))
 		}
+		if isLimited {
+			row[1], limited = telemetry.ClientLimit, append(limited, s.Workload.Name)
+		}
 		rows = append(rows, append(row, over))
 	}
 	head := []string{"WORKLOAD", "STATE", "TARGET", "ASKED", "ACHIEVED", "P50", "P99", "ERRORS", "DROPPED", "OVER"}
-	return con.Print(all, head, rows, "TARGET", "DROPPED", "P50")
+	err := con.Print(all, head, rows, "TARGET", "DROPPED", "P50")
+	if len(limited) > 0 {
+		con.Say("%s", telemetry.ClientLimitWarning(limited))
+	}
+	return err
 }
 
 // percentiles returns dashes if no latency was measured, as when every connection is refused.

@@ -253,6 +253,9 @@ func trafficLine(t telemetry.Traffic) string {
 	if rate := t.ErrorRate(); rate > 0 {
 		parts = append(parts, "errors "+numfmt.PrecisePercent(rate))
 	}
+	if t.AtClientLimit() {
+		parts = append(parts, telemetry.ClientLimit)
+	}
 	if t.Dropped > 0 {
 		parts = append(parts, "dropped "+numfmt.PreciseRate(t.Dropped))
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/runtime/egress"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/record"
@@ -137,6 +138,9 @@ func (r *scenarioRuns) table() {
 			ws.Tell("  %s", strings.TrimSuffix(line, "\n"))
 		}
 		if warning := hostload.Of(run.Snapshots).Warning(); warning != "" {
+			ws.Tell("  %s", warning)
+		}
+		if warning := telemetry.ClientLimitWarning(telemetry.AtClientLimit(run.Snapshots)); warning != "" {
 			ws.Tell("  %s", warning)
 		}
 		ws.Tell("  %s", r.folders[i].Path)

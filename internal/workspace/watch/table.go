@@ -206,6 +206,9 @@ func (t *table) traffic(s telemetry.Snapshot) [][]string {
 		if x.ErrorRate() > 0 {
 			errors = t.paint(errors, lipgloss.NewStyle().Foreground(lipgloss.Red))
 		}
+		if x.AtClientLimit() {
+			errors += " (" + telemetry.ClientLimit + ")"
+		}
 		rows = append(rows, []string{x.Workload, numfmt.Rate(x.Asked), numfmt.Rate(x.Achieved), errors,
 			latencyWord(x.Latency, x.Latency.P50), latencyWord(x.Latency, x.Latency.P99), latencyWord(x.Latency, x.Latency.Max), x.Target, over})
 	}

@@ -51,8 +51,8 @@ cases:
     fault: [delay, twemproxy->client, --delay, 400ms]
     decoy: [stress, redis-3, --memory, 50m]
     cause: >-
-      Every packet from twemproxy to the clients took 400 ms longer. Each of their 32 connections carries one request at a time, so
-      requests queued up and timed out. Another process used much of the memory of redis-3, but that did no harm.
+      Every packet from twemproxy to the clients took 400 ms longer, so every request was slow, although the shards were as fast as
+      always. Another process used much of the memory of redis-3, but that did no harm.
     sign:
       text: Every shard answers twemproxy within milliseconds, and yet no request of the clients takes less than 400 ms.
       expect: ["p50{from=client,to=twemproxy} > 300ms", "p50{from=twemproxy} < 100ms"]

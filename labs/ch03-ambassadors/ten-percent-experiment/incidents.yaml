@@ -25,8 +25,8 @@ cases:
     fault: [rate, web-v1->nginx, --rate, 150kbit]
     alike: [nginx web-v1 lossy]
     cause: >-
-      The link from web-v1 to nginx carried only 150 kbit/s, less than the responses needed. They queued up, and the users' connections
-      were all busy. The split is fixed, so nginx moved no requests to the experiment, whose link was free.
+      The link from web-v1 to nginx carried only 150 kbit/s, less than the responses needed. They queued up, so the users of the
+      stable version had to wait. The split is fixed, so nginx moved no requests to the experiment, whose link was free.
     sign:
       text: Both versions are ready and nearly idle. Requests to the stable one take long, and its link never carries more than 19 kB/s back.
       expect: ["p50{from=nginx,to=web-v1} > 120ms", "p50{from=nginx,to=web-v2} < 80ms", "nodes_ready{node=web-v1} == 1"]
@@ -34,8 +34,8 @@ cases:
     level: easy
     fault: [pause, web-v1]
     cause: >-
-      web-v1 was frozen. nginx still sent it nine requests in ten, and waited a second for each. Those requests occupied all of the users'
-      connections, so requests for the experiment had to wait too.
+      web-v1 was frozen. nginx still sent it nine requests in ten, and waited a second for each. The split is fixed, so it moved none
+      of them to the experiment.
     sign:
       text: The stable version keeps its connections open, but answers nothing and uses no CPU time. Look at its phase.
       run: [lab, status]
@@ -62,8 +62,8 @@ cases:
     fault: [loss, client->nginx, --probability, 30%]
     alike: [client nginx slow]
     cause: >-
-      Three packets in ten from the users to nginx were lost. TCP sent them again after 200 ms or more, and other requests waited for those
-      connections. Both versions were affected alike, so the experiment was not to blame.
+      Three packets in ten from the users to nginx were lost. TCP sent them again after 200 ms or more, and their requests were
+      late. Both versions were affected alike, so the experiment was not to blame.
     sign:
       text: Both versions answer nginx quickly. Between the users and nginx, most requests are fast too, but some take 200 ms, 400 ms or longer.
       expect: ["p90{from=client,to=nginx} > 180ms", "p50{from=nginx,to=web-v1} < 80ms", "errors{from=nginx} < 12%"]

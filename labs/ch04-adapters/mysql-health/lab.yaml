@@ -30,6 +30,7 @@ workloads:
     target: mysql://app:lab@mysql/shop
     arrival: {process: poisson, rate: 40}
     connections: 32
+    max_connections: 32 # the shop's connection pool, which the lesson is about
     timeout: 1s
     keys: {distribution: uniform, count: 1000, prefix: "customer-"}
     values: {size: 7000}

@@ -44,6 +44,7 @@ workloads:
     target: http://limiter:8080/
     arrival: {process: constant, rate: 100}
     connections: 64
+    max_connections: 64 # its own pool, which determines how long the queue in front of the others becomes
     timeout: 2s
     mix: [{operation: request, path: "/{number}", headers: {X-Api-Key: greedy}, expect_body: factors}]
   # A job that wakes up every four seconds and then sends forty requests at once: ten per second on average.

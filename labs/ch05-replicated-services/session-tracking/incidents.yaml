@@ -52,7 +52,7 @@ cases:
     fault: [cpu, replica-3, --cores, "0.01"]
     cause: >-
       replica-3 had at most 1% of a core. A balancer that tracks sessions cannot prefer faster replicas, so a quarter of the lookups still
-      went there. They occupied the clients' connections, and the other users had to wait too.
+      went there, and always those of the same users.
     sign:
       text: One replica answers much more slowly than the others. Compare what it uses with its limits.
       run: [lab, watch, --once]
@@ -64,7 +64,7 @@ cases:
     decoy: [kill, replica-1]
     cause: >-
       Packets from replica-4 to the balancer arrived 800 ms late, except for the first kilobyte of each connection. Every probe uses a new
-      connection and passed, so the balancer kept sending the same users there, and their lookups occupied the clients' connections.
+      connection and passed, so the balancer kept sending the same users there, and each of their lookups was slow.
       replica-1 was dead too, but the probe had noticed that, and its users had moved to other replicas.
     sign:
       text: Compare the links that carry lookups. On one of them, responses take almost a second, although that replica is ready and almost idle.

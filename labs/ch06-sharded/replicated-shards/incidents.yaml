@@ -51,7 +51,7 @@ cases:
     decoy: [restart, shard-c-2]
     cause: >-
       No packet from shard-c-2 reached the store, which mattered as soon as the replica restarted with an empty cache. It passed the root's
-      health checks, so it kept getting requests. They hung, occupied the users' connections, and delayed the pages of all shards.
+      health checks, so it kept getting requests. They hung, although the other replica of the shard had their pages.
     sign:
       text: One replica is ready, but serves no page, and its own requests get no response. The other replicas can still fetch a new page.
       expect: ["errors{from=root,to=shard-c-2} > 60%", "errors{from=shard-c-2,to=store} > 80%", "errors{from=root,to=shard-c-1} < 30%"]
@@ -64,7 +64,7 @@ cases:
     fault: [pause, shard-a-1]
     cause: >-
       shard-a-1 was frozen. Its kernel still accepted connections, which is all that the root's health check tests, so it kept getting half
-      of its shard's requests. They occupied the users' connections until they timed out, and delayed the pages of all shards.
+      of its shard's requests. They waited until they timed out.
     sign:
       text: The root considers all six replicas up, but one of them uses no CPU time and answers nothing.
       expect: ["errors{from=root,to=shard-a-1} > 50%", "nodes_ready{node=shard-a-1} == 0"]

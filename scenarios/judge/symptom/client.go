@@ -24,7 +24,7 @@ func (l *lab) clientLimit(n *node) Mark {
 				Reason: "ddsctl's client lacks the processor time to send all requests."}
 		}
 		return Mark{Kind: Overload, Text: "connections full",
-			Reason: "ddsctl's client cannot send all requests: all its connections are in use."}
+			Reason: "ddsctl's client cannot send all requests on time: all its connections are in use."}
 	}
 	return Mark{}
 }
@@ -33,5 +33,5 @@ func (l *lab) clientLimit(n *node) Mark {
 func fallsBehind(t telemetry.Traffic) bool {
 	const minPile = 100
 	piledUp := t.Late >= lateSeconds && float64(t.InFlight) > max(t.Asked, minPile)
-	return piledUp || Unsent(t) > minErrors*t.Asked
+	return piledUp || Unsent(t)+t.Queued > minErrors*t.Asked
 }

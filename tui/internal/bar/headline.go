@@ -82,6 +82,7 @@ func requestPieces(all []telemetry.Traffic) (rate, failures styled.Row, healthy 
 	var sum telemetry.Traffic
 	var unsent float64
 	var stalled []string
+	limited := false
 	for _, t := range all {
 		if drawn.Stalled(t) {
 			stalled = append(stalled, t.Workload)
@@ -89,6 +90,7 @@ func requestPieces(all []telemetry.Traffic) (rate, failures styled.Row, healthy 
 		t = t.Steadied()
 		sum.Achieved += t.Achieved
 		sum.Succeeded += t.Succeeded
+		limited = limited || t.AtClientLimit()
 		unsent += symptom.Unsent(t) - t.Dropped
 	}
 	rate = styled.Row{styled.Bold("   "+numfmt.Rate(sum.Achieved), cell.First)}
@@ -100,6 +102,9 @@ func requestPieces(all []telemetry.Traffic) (rate, failures styled.Row, healthy 
 
 	share := sum.ErrorRate()
 	failures = labelled("errors", numfmt.Percent(share), styled.ErrorInk(share))
+	if limited {
+		return rate, append(failures, styled.Text(" ("+telemetry.ClientLimit+")", cell.Warn)), false
+	}
 	if unsent > sum.Achieved/100 { // these errors are on no link
 		failures = append(failures, styled.Text(" ("+numfmt.Percent(unsent/sum.Achieved)+" unsent)", cell.Warn))
 	}
