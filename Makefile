@@ -76,7 +76,7 @@ GO_TEST = .ci/tests/run -vet=off -p $(TEST_PACKAGES) -timeout $(TEST_TIMEOUT) $(
 SLOW_TESTS = "^($$(grep '^Test' .ci/tests/slow.txt | paste -sd '|' -))$$"
 
 # The tests that run ddsctl copy this binary instead of linking their own.
-test slow-test stall-test labs-test: export DDSCTL_TEST_BINARY ?= $(abspath $(BIN))
+test slow-test stall-test labs-test moves-test: export DDSCTL_TEST_BINARY ?= $(abspath $(BIN))
 
 .PHONY: test
 test: setup-optional-engine build ## run the unit tests, the replays and one live lab; without an engine, skip those that need one
@@ -275,6 +275,10 @@ alarms-test: setup ##[40 min] count the false alarms of `experiment --should not
 marks-test: setup ##[unknown] watch each lab for a minute without faults, and expect no mark (CH=2,3,4 for some chapters)
 	DDSCTL_MARKS_TEST=1 DDSCTL_CHAPTERS="$(CH)" \
 		go test ./internal/acceptance -run '^TestHealthyLabsShowNoMarks$$' -count=1 -timeout 120m -parallel 100 -v
+
+.PHONY: moves-test
+moves-test: setup build ##[40 min] double each lab's rate, add and remove replicas, freeze its nodes, and expect it to recover (LABS=... or CH=... for some)
+	DDSCTL_MOVES_TEST=1 $(SELECTED_LABS) $(PLAY) -run '^TestEveryLabSurvivesTheObviousMoves$$' -timeout 120m
 
 .PHONY: try-test
 try-test: setup build ##[unknown] test the labs' experiments and their placebos, on an idle machine (LABS=... for some; RECORD=1 keeps their recordings)
