@@ -79,7 +79,7 @@ func TestAStalledServerIsChargedWithEverybodyWhoWaited(t *testing.T) {
 		return false
 	})
 	r := start(t, workload.Spec{Target: target(s.url()), Arrival: workload.Arrival{Rate: 1000},
-		Duration: lasting(3 * time.Second)}).Wait()
+		Connections: 16, MaxConnections: 16, Duration: lasting(3 * time.Second)}).Wait()
 	balanced(t, r)
 	require.Zero(t, r.TotalFailed)
 	require.Equal(t, uint64(3000), r.TotalSucceeded)
