@@ -39,10 +39,10 @@ a-shard-less:
     high: The lost shard's keys never hit again, and the other shards were not hitting every time either.
   explanation: |
     Two thirds of 63%, which is 42%. Before, the store got 37% of 120 requests per second, about 45. Now it gets 58%, about 70. You lost a third of the cache,
-    and the load on the store grew by half. A store that was sized for 50 requests per second is now in trouble, because of a machine that "only" held copies.
+    and the load on the store grew by half. It can handle 100 requests per second, so it survives the loss of one shard.
 
-    A failed cache lookup does not fail the request, because the application falls back to the store. That is good, but it also means that a lost
-    cache can go unnoticed until the store fails.
+    A failed cache lookup does not fail the request as long as the store has capacity to spare. Without any cache, the store would get all 120
+    requests per second. Its queue would fill up, and one request in six would fail, because of machines that "only" held copies.
 
 eject:
   answer: c
@@ -71,3 +71,24 @@ fourth-shard:
     Each shard adds as much as the one before, until everything fits. After that, another one adds nothing. So the question is what
     a miss costs you. Here it takes 30 ms instead of one, and adds load to the store. When you added the shard, a quarter of the keys moved to it, but their
     pages did not. So the hit rate dropped before it rose.
+
+invalidate:
+  solution:
+    about: An edit saves the page and then deletes its copy. A TTL limits how long a copy can be stale if that fails.
+    variant: invalidate
+  wrong:
+    - about: the edit replaces the cached page instead of deleting it
+      variant: invalidate
+      edits: [{file: app.py, old: "        cache.delete(key)", new: "        cache.set(key, page, ttl=300)"}]
+      fails: the text that the store has
+    - about: cached pages never expire
+      variant: invalidate
+      edits: [{file: app.py, old: ", ttl=300)", new: ")"}]
+      fails: at most five minutes
+  explanation: |
+    Save first, and then delete. In the other order, a reader can cache the old text again between the two calls. Deleting is also safer than
+    writing the new text into the cache, because two editors can reach the store in one order and the cache in the other.
+
+    The store and the cache share no transaction, so two gaps remain. The delete can fail. And a reader that has fetched the old text can
+    cache it just after the delete. The TTL does not close these gaps, but it limits how long the page stays stale. A shorter TTL gives you
+    fresher pages, and the store more requests.

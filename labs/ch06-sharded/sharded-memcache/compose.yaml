@@ -18,6 +18,12 @@ x-shard: &shard
   command: [--memory-limit=2]
   mem_limit: 48m
 
+x-python: &python
+  <<: *hardened
+  image: ddsctl/python
+  pids_limit: 1100 # a thread for each connection
+  mem_limit: 192m
+
 services:
   cache-1: *shard
   cache-2: *shard
@@ -39,16 +45,25 @@ services:
       cache-3: *started
       cache-4: *started
 
-  # Each page takes 30 ms.
+  # Three workers need 30 ms for each request, so the store can handle 100 requests per second. The others wait for up to a second.
   store:
-    <<: *hardened
-    image: ddsctl/node
-    command: [node, web, --name, store, --latency, 30ms]
+    <<: *python
+    command: [python3, /app/store.py, --latency, 30ms, --workers, "3", --max-wait, 1s]
+    configs:
+      - {source: store, target: /app/store.py}
+      - {source: serving, target: /app/serving.py}
+    volumes: [pages:/data]
 
   app:
-    <<: *hardened
-    image: ddsctl/node
-    command: [node, cache-aside, --cache, "twemproxy:22121", --store, "http://store:8080", --size, "10000"]
+    <<: *python
+    command: [python3, /app/app.py, --cache, "twemproxy:22121", --store, "http://store:8080", --size, "10000"]
+    configs:
+      - {source: app, target: /app/app.py}
+      - {source: plumbing, target: /app/plumbing.py}
+      - {source: serving, target: /app/serving.py}
+      - {source: checks, target: /app/checks.py}
+    dns_opt: ["ndots:1"]
+    dns_search: ["."]
     ports: ["127.0.0.1:20610:8080"]
     depends_on:
       store: *started
@@ -56,6 +71,14 @@ services:
 
 configs:
   twemproxy: {file: ./twemproxy.yml}
+  app: {file: ./app.py}
+  plumbing: {file: ./plumbing.py}
+  serving: {file: ./serving.py}
+  checks: {file: ./checks.py}
+  store: {file: ./store.py}
+
+volumes:
+  pages: {}
 
 networks:
   lab: {}

@@ -27,8 +27,8 @@ cases:
     fault: [cut, app->twemproxy]
     alike: [twemproxy cut]
     cause: >-
-      No packet from app reached twemproxy. Every lookup waited for its timeout before app fetched the page from the store. The slow
-      requests occupied the users' connections, and the store carried the whole load: all shards are behind one proxy.
+      No packet from app reached twemproxy. Every lookup waited for its timeout before app fetched the page from the store. All shards
+      are behind that one proxy, so the store got all 140 requests per second. It can handle 100: the requests queued up, and the rest failed.
     sign:
       text: twemproxy is ready, but app's lookups get no response, and the shards have nothing to do.
       expect: ["errors{from=app,to=twemproxy} > 80%", "nodes_ready{node=twemproxy} == 1"]
@@ -58,7 +58,7 @@ cases:
     sign:
       text: Misses fail, although the store is ready and gets no requests. The log of app shows the step before the connection that fails.
       run: [lab, logs, app, --since, 10s]
-      prints: 'lookup store on \S+ server misbehaving'
+      prints: 'no response from store: .*name resolution'
       expect: ["nodes_ready{node=store} == 1"]
   - seed: 55
     level: medium

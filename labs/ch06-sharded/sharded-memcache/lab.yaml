@@ -3,8 +3,8 @@ title: A sharded cache with memcached
 chapter: 6
 pattern: sharded service
 section: "Hands On: Deploying an Ambassador and Memcache for a Sharded Cache"
-terms: [caching, sharding, cache-aside, hit rate, working set, eviction, ejection, memcached, twemproxy]
-summary: A service caches its pages in three small memcached shards. Predict the hit rate from the cache size and the working set, and then lose a shard.
+terms: [caching, sharding, cache-aside, hit rate, working set, eviction, ejection, invalidation, TTL, memcached, twemproxy]
+summary: A service caches its pages in three small memcached shards. Predict the hit rate, lose a shard, and invalidate the pages that an edit has made stale.
 
 services:
   twemproxy: {kind: twemproxy, role: proxy, ready: [{tcp: 22121, within: 30s}], stats: {port: 22222}}
@@ -12,14 +12,14 @@ services:
   cache-2: *shard
   cache-3: *shard
   cache-4: *shard
-  store: {kind: web, role: store, ready: [{http: {port: 8080, path: /readyz}}], stats: {reader: prometheus, port: 8080}}
+  store: {kind: store, role: store, ready: [{http: {port: 8080, path: /readyz}}], stats: {reader: prometheus, port: 8080}}
   app: {kind: cache-aside, role: application, ready: [{http: {port: 8080, path: /page/page-0}}], stats: {reader: prometheus, port: 8080}}
 
 links:
   - {from: host, to: app, port: 8080, label: your browser}
   - {from: client, to: app, port: 8080, label: users}
   - {from: app, to: twemproxy, port: 22121, label: cache lookups}
-  - {from: app, to: store, port: 8080, label: misses}
+  - {from: app, to: store, port: 8080, label: misses and edits}
   - {from: twemproxy, to: cache-1, port: 11211}
   - {from: twemproxy, to: cache-2, port: 11211}
   - {from: twemproxy, to: cache-3, port: 11211}
@@ -30,10 +30,20 @@ workloads:
   - name: readers
     target: http://app:8080/page/{key}
     arrival: {process: poisson, rate: 120}
-    connections: 32
     timeout: 3s
     keys: {distribution: uniform, count: 900, prefix: page-}
     answered_by: X-Cache
+  # Each editor reads a page, saves a new text, and reads the page again. That last request fails if the page is stale.
+  - name: editors
+    manual: true
+    target: http://app:8080
+    arrival: {process: constant, rate: 9}
+    timeout: 3s
+    keys: {distribution: sequential, count: 900, prefix: page-}
+    steps:
+      - {path: "/page/{key}"}
+      - {path: "/page/{key}", method: PUT, body: "edition {uuid}"}
+      - {path: "/page/{key}", expect_body: "edition {uuid}"}
 
 urls:
   - {service: app, port: 8080, scheme: http, path: /page/page-7, label: a page}
@@ -45,7 +55,7 @@ experiments:
     condition: "Both have the same memory: three caches, each for 188 of the 900 pages."
     view: lookups
     steps:
-      - traffic: {workload: readers, rate: 240} # fills the caches sooner
+      - traffic: {workload: readers, rate: 100} # the store can handle this at any hit rate
     lasts: true
     settle: 10s # until the pages of the previous design are evicted
     window: 5s
@@ -79,7 +89,7 @@ experiments:
     condition: Users request 900 pages, and each shard has room for 188.
     view: lookups
     steps:
-      - traffic: {workload: readers, rate: 240} # fills a new shard sooner
+      - traffic: {workload: readers, rate: 200} # fills a new shard sooner, and the store can still handle the misses
     lasts: true
     settle: 8s # until a new shard is full
     window: 5s
@@ -99,10 +109,9 @@ try:
     about: watch the load on the store
   - label: eject dead shards
     variant: eject
-  - label: halve the working set
-    run: ddsctl traffic set readers --keys uniform --key-count 450 --key-prefix page-
-    undo: ddsctl traffic set readers --keys uniform --key-count 900 --key-prefix page-
-    about: users request 450 pages instead of 900
+  - label: lose the whole cache
+    run: ddsctl fault inject pause twemproxy
+    about: the store gets 120 requests per second, and can handle 100
 
 variants:
   replicas:
@@ -114,6 +123,9 @@ variants:
   eject:
     about: a shard that fails twice is removed from the ring for half a minute
     files: {twemproxy.yml: twemproxy-eject.yml}
+  invalidate:
+    about: an edit deletes the cached page, and every cached page expires after five minutes
+    files: {app.py: app_invalidating.py}
 
 views:
   - name: lookups
@@ -177,13 +189,13 @@ lesson:
     readings:
       - {label: with three shards, given: 0.63, unit: "%"}
       - {label: with a dead shard, given: 0.42, unit: "%"}
-    conclusion: No lookup fails any more, but two shards have no more room than before, so the hit rate does not recover.
+    conclusion: After the ejection, no lookup fails. But the two shards have no more room than before, so the hit rate does not recover.
     view: lookups
     nodes: [twemproxy, cache-2]
     variant: eject
     window: 4s
     claims:
-      - {text: cache lookups that fail, expect: "share{workload=readers,by=ERROR} < 3%"}
+      - {text: cache lookups that fail, expect: "share{workload=readers,by=ERROR} == 0"}
       - {text: cache hit rate, label: after its ejection, expect: "share{workload=readers,by=HIT} > 34%", and: "share{workload=readers,by=HIT} < 50%"}
     moment:
       when: ["state{node=cache-2, state=down} == 1", "answered{by=ERROR} == 0", "answered{by=MISS} > 40"]
@@ -199,6 +211,19 @@ lesson:
       when: ["stat:keys{node=cache-*} > 650", "stat:keys{node=cache-4} > 80"]
       mark: cached
       text: cache-4 fills up, and the shards together hold more of the 900 pages.
+  - show: A stale page
+    quantity: one page, before and after an edit
+    readings:
+      - {label: the first read, match: 'the original text'}
+      - {label: the edit, match: 'saved'}
+      - {label: the next read, match: 'saved\s+(the \w+ text)'}
+    conclusion: The store has saved the edit, but readers still get the old copy from the cache.
+    window: 1s
+    claims:
+      - {text: "the edit is saved, but the next read returns the original text", prints: 'saved\s+the original text'}
+  - exercise: invalidate
+    fixes: A stale page
+    code: Invalidation
 
 answers: answers.yaml
 exercises:
@@ -247,7 +272,7 @@ exercises:
           within: 4s
         - text: readers request about 450 pages, all equally often
           # The lookups of four seconds, without page 0, which the readiness probe requests. The highest number shows how many pages there are.
-          # If all are equally popular, two lookups are for the same page once in that many times.
+          # If all are equally popular, two lookups are for the same page once in that many times. memcached logs each set as a lookup too.
           command:
             node: cache-1
             run:
@@ -255,10 +280,12 @@ exercises:
               - -c
               - |
                 for shard in 1 2 3 4; do (
-                  exec 3<>/dev/tcp/cache-$shard/11211 && printf 'watch fetchers\r\n' >&3 && timeout 4 cat <&3 | grep --line-buffered -oP 'key=\S*?\K[1-9]\d*(?= )'
-                ) & done | sort -n | uniq -c | awk '
-                  { lookups += $1; same += $1 * ($1 - 1); pages = $2 + 1 }
+                  exec 3<>/dev/tcp/cache-$shard/11211 && printf 'watch fetchers mutations\r\n' >&3 && timeout 4 cat <&3 |
+                    sed -unE 's/.*type=item_(get|store) key=[^ 0-9]*([1-9][0-9]*) .*/\1 \2/p'
+                ) & done | awk '
+                  { count[$2] += ($1 == "get" ? 1 : -1); if ($2 + 1 > pages) pages = $2 + 1 }
                   END {
+                    for (page in count) { lookups += count[page]; same += count[page] * (count[page] - 1) }
                     uneven = same * pages > 1.35 * lookups * lookups
                     print (uneven ? "some pages get more of the requests than others" : pages + 0); exit uneven
                   }'
@@ -346,4 +373,45 @@ exercises:
     hints:
       - text: Look at the list of servers in `twemproxy.yml`.
       - text: Add the line `- cache-4:11211:1 cache-4`.
+        cost: 1
+
+  - id: invalidate
+    title: Invalidate stale pages
+    points: 3
+    needs: [hit-rate]
+    text: |
+      Make a copy of the lab (`ddsctl lab init sharded-memcache ./my-sharded-memcache`), and add *invalidation* to `app.py`: an edit must get
+      rid of the stale copy. The file's first lines describe the calls that you can use. Then apply the change (`ddsctl lab apply ./my-sharded-memcache`).
+
+      - After an edit, readers get the text that the store has. Another user may read or edit the same page in the middle of the edit.
+      - That cannot always work: the cache may be unreachable, or a slow reader may cache the old text after the edit. The edit must still
+        succeed, and the page may then be stale for at most five minutes.
+      - A page that nobody edits stays cached for at least a minute.
+    edit:
+      files: [app.py]
+      all: true
+      checks:
+        - text: after an edit, readers get the text that the store has
+          command: {node: app, run: [python3, /app/checks.py, edits], timeout: 30s}
+        - text: a page that nobody edits stays cached for a minute
+          command: {node: app, run: [python3, /app/checks.py, hits], timeout: 30s}
+        - text: if the invalidation is missed, a page is stale for at most five minutes
+          command: {node: app, run: [python3, /app/checks.py, failures], timeout: 30s}
+        - text: the running application returns the latest of two edits
+          steps:
+            - run: {node: client, run: [/ddsctl, node, fetch, --method, PUT, --body, first edit, "http://app:8080/page/check"]}
+            - run: {node: client, run: [/ddsctl, node, fetch, "http://app:8080/page/check"], match: ^first edit$}
+            - run: {node: client, run: [/ddsctl, node, fetch, --method, PUT, --body, second edit, "http://app:8080/page/check"]}
+          command: {node: client, run: [/ddsctl, node, fetch, "http://app:8080/page/check"], match: ^second edit$}
+    hints:
+      - text: What does `read_page` do if the cache does not have the page? And what does a reader put there just before the store has saved the edit?
+      - text: Two editors can reach the store in one order, and the cache in the other. Which call to the cache has the same effect in any order?
+      - text: If nothing deletes a stale page, only its time to live (TTL) ends it. `cache.set` has a parameter for that.
+      - text: |
+          In `read_page`, call `cache.set(key, page, ttl=300)`. In `write_page`, add this after `store.put`:
+
+          ```python
+          with suppress(ConnectionError):
+              cache.delete(key)
+          ```
         cost: 1
