@@ -99,7 +99,8 @@ func (p Plan) rankHarms(control, own Side) (ranked []rankedHarm) {
 }
 
 // rankHarm needs less evidence for a severe harm that the control has never shown. One such round is a suspicion that
-// further good rounds do not clear, and Min of them are proof.
+// further good rounds do not clear. Min of them are proof, unless the control has done that harm to any round of the
+// change: then the rounds vary so much that one side may have the worst few by chance.
 func rankHarm(h harm, done, suffered pairs) rankedHarm {
 	rounds, ranked := len(done), rankedHarm{harm: h}
 	ranked.finding = rank(rounds, func(i, j int) (score int) {
@@ -112,13 +113,14 @@ func rankHarm(h harm, done, suffered pairs) rankedHarm {
 		return score
 	})
 
-	unmatched := 0
+	unmatched, isOneSided := 0, true
 	for j := range rounds {
 		lost := 0
 		for i := range rounds {
 			if done.show(h, i, j) {
 				lost++
 			}
+			isOneSided = isOneSided && !suffered.show(h, i, j)
 		}
 
 		if float64(lost) >= minLead*float64(rounds) {
@@ -129,7 +131,7 @@ func rankHarm(h harm, done, suffered pairs) rankedHarm {
 		}
 	}
 
-	if unmatched >= Min {
+	if unmatched >= Min && isOneSided {
 		ranked.finding = ClearlyWorse
 	} else if unmatched > 0 {
 		ranked.finding = min(ranked.finding, PerhapsWorse)

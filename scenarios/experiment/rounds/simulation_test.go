@@ -151,8 +151,8 @@ func TestSimulatedEqualSidesAreRarelyBetterOrWorseAndMostlyPass(t *testing.T) {
 	}
 }
 
-// If rounds vary by 100 %, the rule misses its aim of 2 %: a change that should help then plays nearly all rounds, and
-// each one is another opportunity for chance. This test keeps the rate from growing.
+// If rounds vary by 100 %, a change that should help plays nearly all rounds, and each one is another opportunity for
+// chance.
 func TestSimulatedEqualSidesThatVaryWildlyAreRarelyBetterOrWorse(t *testing.T) {
 	const seeds, each = 10, 200
 	both, played, differed := varying(60, 1), 0, 0
@@ -165,7 +165,7 @@ func TestSimulatedEqualSidesThatVaryWildlyAreRarelyBetterOrWorse(t *testing.T) {
 	}
 
 	t.Logf("rounds vary by 100 %%: %d of %d better or worse", differed, played)
-	assert.LessOrEqual(t, differed, played/25)
+	assert.LessOrEqual(t, differed, played/50)
 }
 
 func TestSimulatedGainsPassNineTimesInTen(t *testing.T) {
