@@ -30,8 +30,8 @@ import (
 const (
 	warmingUp   = 2 * time.Second // is left out of the usual figures
 	usualFor    = 5 * time.Second
-	moveLasts   = 3 * time.Second // longer than most of the labs' timeouts
-	recoverIn   = 30 * time.Second
+	moveLasts   = 3 * time.Second  // longer than most of the labs' timeouts
+	recoverIn   = 90 * time.Second // a balancer without a probe keeps a removed replica for a minute
 	startWithin = time.Minute
 )
 
