@@ -149,7 +149,7 @@ type Tolerance struct {
 	Relative float64 `json:"relative,omitempty" yaml:"relative,omitempty" jsonschema:"minimum=0,maximum=1"`
 }
 
-// Step is an action on the running lab. It has exactly one key besides within.
+// Step is an action on the running lab. It has exactly one key besides within, figure and unit.
 type Step struct {
 	// Inject are the arguments of `ddsctl fault inject`, such as [kill, redis-2].
 	Inject []string `json:"inject,omitempty" yaml:"inject,omitempty" names:"fault"`
@@ -174,6 +174,10 @@ type Step struct {
 	// Within is the timeout of until and await (default: 1m), or how long run is repeated until it has the expected
 	// result.
 	Within workload.Duration `json:"within,omitempty" yaml:"within,omitempty"`
+	// Figure names the number that until or run measures. The learner reads it if the step fails a check.
+	Figure string `json:"figure,omitempty" yaml:"figure,omitempty" wording:"true"`
+	// Unit is the unit of that number, such as ms, unless its metric has one.
+	Unit string `json:"unit,omitempty" yaml:"unit,omitempty" wording:"true"`
 }
 
 // The values of a step's key await, and the target of a fault that stands for the node whose request was hit.
@@ -233,6 +237,11 @@ type Edit struct {
 type Check struct {
 	// Text is a description of the check for the learner.
 	Text string `json:"text" yaml:"text" jsonschema:"required,minLength=1" wording:"true"`
+	// Figure names the number that expect or command measures, such as lost orders. The learner reads it if the check
+	// fails.
+	Figure string `json:"figure,omitempty" yaml:"figure,omitempty" wording:"true"`
+	// Unit is the unit of that number, such as ms, unless its metric has one.
+	Unit string `json:"unit,omitempty" yaml:"unit,omitempty" wording:"true"`
 	// Steps are carried out first, in order. Their faults are healed afterwards.
 	Steps []Step `json:"steps,omitempty" yaml:"steps,omitempty"`
 	// Expect is an expectation, such as errors < 1%.
@@ -294,6 +303,9 @@ type Command struct {
 	// Number is the range in which the output, a number, must be.
 	Number *Range `json:"number,omitempty" yaml:"number,omitempty"`
 }
+
+// PrintsNumber reports whether the command's output is judged as a number. c may be nil.
+func (c *Command) PrintsNumber() bool { return c != nil && c.Number != nil }
 
 // Range is a range of numbers. It includes its bounds. A missing bound means no limit.
 type Range struct {

@@ -86,11 +86,10 @@ func (c *check) taskResult(at string, s LessonStep, l *Lab) {
 	}
 
 	named := checks[s.Result.Check-1]
-	printsNumber := named.Command != nil && named.Command.Number != nil
 	switch {
 	case (named.History != nil) != (s.Result.Count != ""):
 		c.add(at, "a check with a history needs count, and no other check has one")
-	case named.History == nil && named.Expect == "" && !printsNumber:
+	case named.History == nil && named.Expect == "" && !named.Command.PrintsNumber():
 		c.add(at, "the check %q measures no number: name one with expect, history, or number", named.Text)
 	}
 }

@@ -55,6 +55,9 @@ type LessonStep struct {
 	Readings []Reading `json:"readings,omitempty" yaml:"readings,omitempty" jsonschema:"maxItems=6" wording:"true"`
 	// Conclusion is the sentence on the result card with that number. Default: the text of the moment.
 	Conclusion string `json:"conclusion,omitempty" yaml:"conclusion,omitempty" jsonschema:"maxLength=150" wording:"true"` //nolint:lll // a tag cannot be wrapped
+	// ConclusionIf are comparisons of the card's figures, such as lost == 0. The card has its conclusion only if all of
+	// them are true. Each side is a number, the label of a reading, the label or text of a claim, measured or baseline.
+	ConclusionIf []string `json:"conclusion_if,omitempty" yaml:"conclusion_if,omitempty" wording:"true"`
 	// Moment is when the view shows what the step is about.
 	Moment *Moment `json:"moment,omitempty" yaml:"moment,omitempty" wording:"true"`
 	// NeedsTerminal marks a question that can only be answered with commands. Lectures and recordings skip it.
@@ -111,6 +114,7 @@ func (c *check) lesson(l *Lab) {
 		case s.Experiment == "" && s.Result == nil:
 			c.resultCard(at, s, l.exerciseOf(s))
 		}
+		c.conclusionIf(at, s, l.exerciseOf(s).Predict)
 		c.lectureKeys(at, s, l.exerciseOf(s).Predict)
 		switch {
 		case !c.oneOf(at, "a step of a lesson", map[string]bool{"show": s.Show != "", "exercise": s.Exercise != ""}):

@@ -13,6 +13,9 @@ import (
 type Search struct {
 	// Users is a command that starts the users. They keep acting after it has ended.
 	Users Command `json:"users" yaml:"users" jsonschema:"required"`
+	// Repeat is a command that sends the requests of a counterexample again, to a program that has just started. They
+	// are its further arguments, as the diagram names them. If a rule breaks again, no fault is blamed.
+	Repeat *Command `json:"repeat,omitempty" yaml:"repeat,omitempty"`
 	// Sweep is the stage that breaks each call of the program.
 	Sweep Sweep `json:"sweep" yaml:"sweep" jsonschema:"required"`
 	// Schedule is the stage with random faults that overlap.
@@ -111,6 +114,9 @@ func (c *check) search(l *Lab) {
 		c.add(at, "a search needs the key rules, whose command judges the program")
 	}
 	c.command(at+".users", s.Users)
+	if s.Repeat != nil {
+		c.command(at+".repeat", *s.Repeat)
+	}
 	stage := func(at, id string) {
 		if !slices.ContainsFunc(l.Exercises, func(e Exercise) bool { return e.ID == id }) {
 			c.add(at, "there is no exercise %q", id)

@@ -142,6 +142,9 @@ func (c *check) checks(at string, checks []Check, files bool) {
 		if check.Window != 0 && check.Expect == "" {
 			c.add(strict.Join(at, "window"), "window can only be used with expect")
 		}
+		if check.Figure+check.Unit != "" && check.Expect == "" && !check.Command.PrintsNumber() {
+			c.add(at, "figure and unit describe a number: they need expect, or a command with number")
+		}
 		if check.Command != nil {
 			c.command(strict.Join(at, "command"), *check.Command)
 		}
@@ -182,6 +185,9 @@ func (c *check) steps(at string, steps []Step) {
 		c.duration(strict.Join(at, "within"), s.Within, time.Second, 10*time.Minute)
 		if s.Within != 0 && s.Until == "" && s.Run == nil && s.Await == "" {
 			c.add(strict.Join(at, "within"), "within can only be used with until, await or run")
+		}
+		if s.Figure+s.Unit != "" && s.Until == "" && !s.Run.PrintsNumber() {
+			c.add(at, "figure and unit describe a number: they need until, or run with number")
 		}
 		if s.Run != nil {
 			c.command(strict.Join(at, "run"), *s.Run)

@@ -298,20 +298,25 @@ func (c *collector) steps(ctx context.Context, steps []format.Step, sample *Samp
 				sample.Blunt = f.Kind + " " + f.Target
 			}
 		}
-		if done.Err != nil && done.Output != "" && check.VerdictOf(done.Err) == expect.Fails {
-			if hasNumber(done.Output, *s.Run) {
-				return undo, fmt.Errorf("run in %s: %w", s.Run.Node, done.Err)
-			}
-			return undo, fmt.Errorf("run in %s: %w: %s", s.Run.Node, done.Err, check.FirstLine(done.Output))
-		}
 		if done.Err != nil {
-			return undo, done.Err
+			return undo, stepFailure(s, done)
 		}
 	}
 	return undo, nil
 }
 
-// hasNumber reports whether an output has the number that its command reads. An error then already quotes that number.
-func hasNumber(output string, c format.Command) bool {
-	return check.Judge(c, check.Output{Exit: c.Exit, Text: output}).Value != nil
+// stepFailure words the error of a step for the learner, if it says something about the lab.
+func stepFailure(s format.Step, done step.Outcome) error {
+	figure := check.Figure{Name: s.Figure, Unit: s.Unit}
+	unreached, isUnreached := errors.AsType[check.Unreached](done.Err)
+	switch {
+	case check.VerdictOf(done.Err) != expect.Fails:
+	case done.Ended != nil:
+		r := figure.JudgeCommand(*s.Run, *done.Ended)
+		return fmt.Errorf("in %s, %s", s.Run.Node, check.Contrast(r.Expected, r.Measured))
+	case isUnreached && s.Figure != "":
+		return fmt.Errorf("the lab has not settled: expected %s, %w", figure.ExpectedBy(unreached.Condition),
+			unreached.Why)
+	}
+	return done.Err
 }

@@ -264,6 +264,11 @@ func TestWhatIsLeftFromBeforeIsNotMeasured(t *testing.T) {
 	never := attempt(t, &sandbox{behind: 1000}, ex, "0", Options{})
 	require.Equal(t, expect.Unknown, never.Verdict, "the attempt does not count")
 	require.Equal(t, "the lab does not reach errors == 0: measured 33.33%", never.Checks[0].Why)
+
+	ex.Predict.Number.Measure.Steps[0].Figure = "failed requests"
+	never = attempt(t, &sandbox{behind: 1000}, ex, "0", Options{})
+	require.Equal(t, "the lab has not settled: expected failed requests: exactly 0%, measured 33.33%",
+		never.Checks[0].Why)
 }
 
 func TestAStepWaitsForMetricsThatArriveLate(t *testing.T) {
@@ -287,9 +292,10 @@ func TestAStepThatFailsFailsItsCheck(t *testing.T) {
 func TestAStepWithAWrongNumberQuotesNoOtherOutput(t *testing.T) {
 	run := format.Command{Node: "redis-1", Match: `^(\d)`, Number: &format.Range{Min: new(3.0)}}
 	check := format.Check{Text: "t", Expect: "errors == 0", Steps: []format.Step{{Run: &run}}}
+	check.Steps[0].Figure, check.Steps[0].Unit = "tolerated outage", "s"
 	ex := format.Exercise{ID: "x", Do: &format.Do{Checks: []format.Check{check}}}
 	result := attempt(t, &sandbox{keys: 2833}, ex, "", Options{})
-	require.Equal(t, "run in redis-1: 2 is not at least 3", result.Checks[0].Why)
+	require.Equal(t, "in redis-1, expected tolerated outage: at least 3 s, measured 2 s", result.Checks[0].Why)
 }
 
 func TestAnEditTaskLooksAtTheFilesOfTheCopy(t *testing.T) {

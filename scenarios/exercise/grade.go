@@ -166,12 +166,9 @@ func spoiled(s Sample) string {
 func measuredOf(m format.Measure, s Sample) (float64, string) {
 	scale := cmp.Or(m.Scale, 1)
 	if m.Command != nil {
-		r := check.Judge(counting(*m.Command), s.output())
-		if s.Exit != m.Command.Exit {
-			r.Why += ": " + check.FirstLine(s.Output)
-		}
+		r := check.Figure{}.JudgeCommand(counting(*m.Command), s.output())
 		if r.Value == nil {
-			return 0, r.Why
+			return 0, cmp.Or(r.Why, "the measurement has no number; "+check.Contrast("", r.Measured))
 		}
 		return *r.Value * scale, ""
 	}
@@ -203,6 +200,7 @@ func counting(command format.Command) format.Command {
 // gradeCheck grades one check, which is worth the given number of points.
 func gradeCheck(task format.Check, s Sample, points float64) Check {
 	c := Check{Text: task.Text, Verdict: expect.Unknown, Why: spoiled(s)}
+	figure := check.Figure{Name: task.Figure, Unit: task.Unit}
 	weigh := func(f hostload.Failure) {
 		if !byTester(task) {
 			c.weigh(hostload.Weigh(f))
@@ -224,13 +222,13 @@ func gradeCheck(task format.Check, s Sample, points float64) Check {
 			c.Why = err.Error()
 			return c
 		}
-		r := e.Judge(runOf(s))
+		r := figure.JudgeExpectation(e, runOf(s))
 		c.Verdict, c.Expected, c.Measured, c.Why = r.Verdict, r.Expected, r.Measured, r.Why
 		if r.Verdict == expect.Fails || e.InDoubt(r, s.Disturbance) {
 			c.weigh(weighFigure(e, r, s.Disturbance))
 		}
 	case task.Command != nil:
-		g := check.Judge(*task.Command, s.output())
+		g := figure.JudgeCommand(*task.Command, s.output())
 		c.Verdict, c.Expected, c.Measured = g.Verdict, g.Expected, g.Measured
 		if g.Verdict == expect.Fails && g.Value != nil {
 			weigh(missOf(*task.Command.Number, *g.Value, s.Disturbance))

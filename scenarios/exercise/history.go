@@ -59,8 +59,8 @@ func (c *collector) printed(ctx context.Context, command format.Command, text *b
 	case out.Err != nil:
 		return out.Err
 	case out.Exit != command.Exit:
-		line := strings.Join(command.Run, " ")
-		return fmt.Errorf("%s in %s exited with code %d: %s", line, command.Node, out.Exit, check.FirstLine(out.Text))
+		found := check.Figure{}.JudgeCommand(command, out).Measured
+		return fmt.Errorf("%s has not reported its history; %s", command.Node, check.Contrast("", found))
 	case out.Cut:
 		return fmt.Errorf("%s printed a history of more than %d bytes", command.Node, check.MaxOutput)
 	}
@@ -133,7 +133,7 @@ func gradeHistory(h format.History, s Sample) Check {
 		c.Why = err.Error()
 		return c
 	}
-	c.Measured = measuredHistory(h, result)
+	c.Expected, c.Measured = contrastHistory(h, want, result)
 	c.Why = strings.Join(result.Why[:min(len(result.Why), keptWhy)], "; ")
 	switch {
 	case want == format.VerdictAny && result.Counts[string(history.OK)] > 0:

@@ -203,7 +203,7 @@ func TestAHistoryThatANodeHasKeptIsChecked(t *testing.T) {
 	require.Contains(t, result.Checks[0].Why, "both held")
 	result, _ = counts(t, &tally{}, kept("broken"), "")
 	require.Equal(t, expect.Fails, result.Verdict)
-	require.Contains(t, result.Checks[0].Why, "exited with code 7")
+	require.Contains(t, result.Checks[0].Why, "broken has not reported its history; found: ")
 }
 
 func TestTheEvidenceOfAnExerciseFitsIntoASubmission(t *testing.T) {

@@ -46,6 +46,31 @@ var countLabels = map[string]string{
 	"surplus":            "most additions too many in a read",
 }
 
+// contrastHistory returns what was expected of a history, and what was measured. If it misses a requirement, they are
+// only about that one: the first count that is out of its range, or else its verdict.
+func contrastHistory(h format.History, want string, result history.Result) (expected, measured string) {
+	for _, name := range slices.Sorted(maps.Keys(h.Counts)) {
+		if count := float64(result.Counts[name]); !h.Counts[name].Contains(count) {
+			figure := figureOf(name)
+			return figure.Describe(check.RangeWords(h.Counts[name])), figure.WithUnit(withUnit(count, ""))
+		}
+	}
+
+	if want != format.VerdictAny && want != string(result.Verdict) {
+		h.Counts = nil
+	}
+	return expectedHistory(h, want), measuredHistory(h, result)
+}
+
+// figureOf returns the words for a count.
+func figureOf(count string) check.Figure {
+	figure := check.Figure{Name: cmp.Or(countLabels[count], count)}
+	if count == silence {
+		figure.Unit = "ms"
+	}
+	return figure
+}
+
 // expectedHistory describes the requirements for a history.
 func expectedHistory(h format.History, verdict string) string {
 	return historyWords(h, verdict, "recorded operations", func(name string) string {
@@ -71,11 +96,7 @@ func historyWords(h format.History, verdict, otherwise string, value func(count 
 	}
 	var counts []string
 	for _, name := range slices.Sorted(maps.Keys(h.Counts)) {
-		count := cmp.Or(countLabels[name], name) + ": " + value(name)
-		if name == silence {
-			count += " ms"
-		}
-		counts = append(counts, count)
+		counts = append(counts, figureOf(name).Describe(value(name)))
 	}
 	if len(counts) == 0 {
 		return outcome

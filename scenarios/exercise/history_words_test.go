@@ -22,12 +22,16 @@ func TestTheVerdictOfAHistoryNamesOnlyWhatTheTaskAsksFor(t *testing.T) {
 	lock := format.History{Model: "lock", Command: &format.Command{Node: "vault", Run: []string{"fetch", "/history"}}}
 	lock.Counts = map[string]format.Range{"holders": {Min: new(1.0), Max: new(1.0)}}
 	result, _ := counts(t, &tally{}, historyTask(lock), "")
-	require.Equal(t, "one owner after the other (owners: exactly 1)", result.Checks[0].Expected)
-	require.Equal(t, "one owner after the other (owners: 2)", result.Checks[0].Measured)
+	require.Equal(t, "owners: exactly 1", result.Checks[0].Expected)
+	require.Equal(t, "2", result.Checks[0].Measured)
+
+	lock.Verdict, lock.Counts = format.VerdictFails, map[string]format.Range{"overlaps": {Min: new(1.0)}}
+	result, _ = counts(t, &tally{}, historyTask(lock), "")
+	require.Equal(t, "overlaps of two owners: at least 1", result.Checks[0].Expected)
+	require.Equal(t, "0", result.Checks[0].Measured)
 
 	counter := format.History{Model: "counter", Counts: map[string]format.Range{"silence_ms": most(2500)}}
 	result, _ = counts(t, &tally{loses: 5}, historyTask(counter), "")
-	require.Equal(t, "every addition counted once (longest time without a success: at most 2500 ms)",
-		result.Checks[0].Expected)
-	require.Regexp(t, `^a wrong count \(longest time without a success: \d+ ms\)$`, result.Checks[0].Measured)
+	require.Equal(t, "every addition counted once", result.Checks[0].Expected)
+	require.Equal(t, "a wrong count", result.Checks[0].Measured)
 }

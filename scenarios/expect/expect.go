@@ -45,6 +45,9 @@ func (e Expectation) String() string { return e.text }
 // Dimension returns the dimension of the expectation's metric.
 func (e Expectation) Dimension() Dimension { return e.call.dimension() }
 
+// Bound returns the comparison, such as "<", and the value that it compares with, with its unit.
+func (e Expectation) Bound() (operator, value string) { return e.op, e.Dimension().format(e.bound) }
+
 // OfTraffic reports whether the expectation is about traffic, and not about a lab's nodes, links or faults.
 func (e Expectation) OfTraffic() bool { return slices.Contains(e.call.metric.labels, "workload") }
 

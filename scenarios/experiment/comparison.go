@@ -33,7 +33,10 @@ func (c *Comparison) Card(now time.Time) *card.Card {
 
 	table := c.table()
 	e := table.Experiment
-	result := &card.Card{Title: Heading(e, len(c.Measured) == 0), Condition: e.Condition, Sentence: c.sentence(table)}
+	result := &card.Card{Title: Heading(e, len(c.Measured) == 0), Condition: e.Condition, Sentence: c.conclusion()}
+	if objection := c.objection(table); objection != "" {
+		result.Sentence, result.Inconclusive = objection, true
+	}
 
 	// A recorded row keeps its comparison with the recorded control.
 	drawn, recorded := table.drawnOnCard(c.Subject, now), c.Recorded.drawnOnCard(c.Subject, now)
@@ -113,17 +116,23 @@ func (c *Comparison) isMeasured(row string) bool {
 	return slices.ContainsFunc(c.Measured, func(t Trial) bool { return t.Row() == row })
 }
 
-// sentence returns the conclusion and the words on the price, unless the subject's trial on this machine does not
-// support them.
-func (c *Comparison) sentence(table Table) string {
-	onPrice := UnmeasuredPrice(table.Experiment)
-	if price := table.Experiment.Price; price != nil {
+// conclusion returns the conclusion with the words on the price.
+func (c *Comparison) conclusion() string {
+	onPrice := UnmeasuredPrice(c.Recorded.Experiment)
+	if price := c.Recorded.Experiment.Price; price != nil {
 		onPrice = price.Worth
 	}
+	return strings.TrimSpace(c.Conclusion + " " + onPrice)
+}
 
-	conclusion := strings.TrimSpace(c.Conclusion + " " + onPrice)
+// objection returns the sentence that replaces the conclusion, or "" if the trials support it. The subject's trial on
+// this machine decides. Without one, each design must have had its declared effect in the recording.
+func (c *Comparison) objection(table Table) string {
 	if !c.isMeasured(c.Subject) {
-		return conclusion
+		if !c.Recorded.confirmsItsDesigns() {
+			return "These measurements have not shown the expected effect."
+		}
+		return ""
 	}
 
 	rows := table.Rows()
@@ -145,7 +154,18 @@ func (c *Comparison) sentence(table Table) string {
 	case isDeclared && !subject.Confirmed, !isDeclared && !helps:
 		return "This single measurement has not shown the expected effect." + harmless
 	}
-	return conclusion
+	return ""
+}
+
+// confirmsItsDesigns reports whether each design that declares an effect has had it.
+func (t Table) confirmsItsDesigns() bool {
+	rows := t.Rows()
+	for i, d := range Designs(t.Experiment) {
+		if i > 0 && d.Should != "" && !rows[i].Confirmed {
+			return false
+		}
+	}
+	return true
 }
 
 // NeedsNoTrial reports whether the recorded trials make a complete table, to which this machine cannot add a row.

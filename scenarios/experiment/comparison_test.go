@@ -52,6 +52,13 @@ func TestOnlyASolutionThatHelpsGetsTheConclusion(t *testing.T) {
 	}
 }
 
+func TestARecordedTableNeedsItsEffectForTheConclusion(t *testing.T) {
+	c := recordedOutage()
+	c.Recorded.Trials[1] = measured(outage, "eject dead shards", 295)
+	assert.Regexp(t, `no clear difference *\n▶ These measurements have not shown the expected effect\. *$`,
+		cardText(c, 80))
+}
+
 func TestATableWithoutARecordingInventsNoRow(t *testing.T) {
 	c := Comparison{Recorded: Table{Experiment: outage}, Subject: Solution, Conclusion: "Ejection helps."}
 	assert.Nil(t, c.Card(time.Time{}))

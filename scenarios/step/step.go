@@ -93,6 +93,8 @@ type Outcome struct {
 	Faults []telemetry.Fault
 	Drawn  bool   // the targets of the faults were chosen at random
 	Output string // of a command, or why a request that await has waited for has failed
+	// Ended is the result of a command that has run to its end, or nil.
+	Ended *check.Output
 	// Replies are what the users have got that await has waited for.
 	Replies []response.Reply
 	// Err is why the step did not succeed. check.VerdictOf tells whether that is a failure of the lab.
@@ -175,6 +177,9 @@ func (r *Runner) run(ctx context.Context, s Step) (o Outcome) {
 	_ = r.Seen.Repeat(ctx, deadline, commandPause, func() bool {
 		out := check.Run(ctx, r.Lab, command)
 		o = Outcome{Output: out.Text, Err: check.Err(check.Judge(command, out))}
+		if out.Err == nil {
+			o.Ended = &out
+		}
 		return o.Err == nil || errors.Is(out.Err, errors.ErrUnsupported)
 	})
 	return o

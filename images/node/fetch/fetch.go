@@ -129,7 +129,7 @@ func Until(ctx context.Context, url string, options Options, match *regexp.Regex
 		select {
 		case <-again.C:
 		case <-ctx.Done():
-			return page, fmt.Errorf("%s did not match %q in time: %w", url, match, last)
+			return page, fmt.Errorf("%s did not have the expected content in time: %w", url, last)
 		}
 	}
 }

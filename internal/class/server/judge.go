@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/crashlog"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 )
 
 // This file grades submitted evidence again, so that marks do not depend only on the students' machines.
@@ -86,13 +87,11 @@ func words(r exercise.Result, verdict expect.Verdict) string {
 			continue
 		}
 		part := c.Text
-		switch {
-		case c.Why != "" && c.Measured != "":
-			part += fmt.Sprintf(": %s: expected %s, measured %s", c.Why, c.Expected, c.Measured)
-		case c.Why != "":
+		if c.Why != "" {
 			part += ": " + c.Why
-		case c.Measured != "":
-			part += fmt.Sprintf(": expected %s, measured %s", c.Expected, c.Measured)
+		}
+		if c.Measured != "" {
+			part += ": " + check.Contrast(c.Expected, c.Measured)
 		}
 		parts = append(parts, part)
 	}

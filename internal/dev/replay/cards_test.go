@@ -20,6 +20,7 @@ func showsItsQuestions(t *testing.T, s Subject, r recording.Recording) {
 		if step.Decides != "" || step.Question != nil {
 			assert.True(t, step.Card != nil && step.Card.Question != "", "%s has no card with its question", step.Name)
 		}
+		supportsItsConclusion(t, s.Opened.Format, step)
 	}
 }
 

@@ -1,7 +1,6 @@
 package grader
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -17,8 +16,8 @@ type checkPrinter func(con *console.Console, ex format.Exercise, r exercise.Resu
 
 // listChecks prints every check.
 func listChecks(con *console.Console, ex format.Exercise, r exercise.Result) {
-	for i, c := range r.Checks {
-		tellCheck(con, ex, i, c)
+	for _, c := range r.Checks {
+		tellCheck(con, ex, c)
 	}
 }
 
@@ -38,13 +37,13 @@ func summarizeChecks(con *console.Console, ex format.Exercise, r exercise.Result
 		case c.Why == check.Skipped:
 			skipped++
 		default:
-			tellCheck(con, ex, i, c)
+			tellCheck(con, ex, c)
 		}
 	}
 	switch len(held) {
 	case 0:
 	case 1:
-		tellCheck(con, ex, held[0], r.Checks[held[0]])
+		tellCheck(con, ex, r.Checks[held[0]])
 	case len(r.Checks):
 		con.Tell("   %s  all conditions hold", con.Mark(expect.Holds))
 	default:
@@ -63,9 +62,6 @@ func accuracyOf(c exercise.Check) string {
 	return "close, which counts"
 }
 
-// exitCode matches the start of a failed command's result. Like the pattern of a check, it means nothing to a learner.
-var exitCode = regexp.MustCompile(`^exit code \d+: (error: )?`)
-
 // tellFound prints what a command has found. Several lines get rows of their own, so that a table keeps its columns.
 func tellFound(con *console.Console, found string) {
 	if !strings.Contains(found, "\n") {
@@ -79,21 +75,21 @@ func tellFound(con *console.Console, found string) {
 	}
 }
 
-// tellCheck prints the check with index i.
-func tellCheck(con *console.Console, ex format.Exercise, i int, c exercise.Check) {
+// tellCheck prints a check of an exercise.
+func tellCheck(con *console.Console, ex format.Exercise, c exercise.Check) {
 	sign := con.Mark(c.Verdict)
 	if c.Why == check.Skipped {
 		sign = console.Untried
 	}
 	con.Tell("   %s  %s", sign, c.Text)
-	switch checks := ex.Checks(); {
-	case ex.Predict == nil && (c.Verdict == expect.Holds || c.Expected == ""), c.Expected == "" && c.Measured == "":
+	switch {
+	case ex.Predict == nil && c.Verdict == expect.Holds, c.Expected == "" && c.Measured == "":
 	case ex.Predict != nil:
 		con.Tell("        the lab measured %s, so your answer is %s", c.Measured, accuracyOf(c))
-	case i < len(checks) && checks[i].Command != nil && checks[i].Command.Number == nil:
-		tellFound(con, exitCode.ReplaceAllString(c.Measured, ""))
+	case c.Expected == "":
+		tellFound(con, c.Measured)
 	default:
-		con.Tell("        expected %s, measured %s", console.OrNothing(c.Expected), console.OrNothing(c.Measured))
+		con.Tell("        %s", check.Contrast(c.Expected, c.Measured))
 	}
 	if c.Why != "" {
 		con.Tell("        %s", c.Why)

@@ -45,7 +45,7 @@ func TestAPredictionAtTheEdgeOfItsToleranceIsCalledClose(t *testing.T) {
 	for guess, want := range map[string]string{"44 %": "is right", "52 %": "is close"} {
 		var shown strings.Builder
 		evidence := exercise.Evidence{Answer: guess, Measure: &exercise.Sample{Ran: true, Output: "45"}}
-		tellCheck(console.New(nil, &shown, &shown), question, 0, exercise.Grade(question, evidence).Checks[0])
+		tellCheck(console.New(nil, &shown, &shown), question, exercise.Grade(question, evidence).Checks[0])
 		require.Contains(t, shown.String(), want)
 	}
 }

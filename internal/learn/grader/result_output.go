@@ -13,9 +13,9 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 )
 
-// withFindings returns a result for the learner to read: each failed command has an excerpt of its output as its
-// measurement. The stored result has only the first line, which need not be the one with the cause. If the learner
-// can repeat a command in the running lab of that name, the result says how.
+// withFindings returns a result for the learner to read: each failed command without a number has an excerpt of its
+// output as its measurement. The stored result has only the first line, which need not be the one with the cause. If
+// the learner can repeat a command in the running lab of that name, the result says how.
 func withFindings(lab string, ex format.Exercise, r exercise.Result, evidence exercise.Evidence) exercise.Result {
 	checks := ex.Checks()
 	if evidence.Exercise != ex.ID || len(evidence.Checks) != len(checks) {
@@ -25,7 +25,7 @@ func withFindings(lab string, ex format.Exercise, r exercise.Result, evidence ex
 	r.Checks = slices.Clone(r.Checks)
 	for i, c := range r.Checks[:min(len(r.Checks), len(checks))] {
 		command, output := checks[i].Command, evidence.Checks[i].Output
-		if c.Verdict != expect.Fails || command == nil || command.Number != nil || output == "" {
+		if c.Verdict != expect.Fails || command == nil || c.Expected != "" || output == "" {
 			continue
 		}
 

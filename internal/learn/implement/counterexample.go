@@ -73,7 +73,7 @@ func (f failed) explain(t recording) (why string, culprits []culprit) {
 	}
 	why = "the rule \"" + f.check.Text + "\" is broken"
 	if f.grade.Measured != "" {
-		why += fmt.Sprintf(": expected %s, measured %s", f.grade.Expected, f.grade.Measured)
+		why += ": " + check.Contrast(f.grade.Expected, f.grade.Measured)
 	} else if f.grade.Why != "" {
 		why += ": " + f.grade.Why
 	}

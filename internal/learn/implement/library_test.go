@@ -114,3 +114,47 @@ def news():
 list(dialogues["rules"](news()))
 print(0 < stage.seen_until <= sent - 1, end="")`))
 }
+
+// ringWithoutWrap lets the tester of sharding-proxy talk to a proxy that fails one key unless shard-1 is listed.
+const ringWithoutWrap = `
+import json, time
+import checks
+from contract import stage
+from tester import Call, dialogues, verdict
+
+listed = ["shard-1"]
+
+def proxy(to, method, path, body=None, label="", **_):
+    made = Call("tester", to, label or f"{method} {path}", time.time(), 0.01, 204, sent=body)
+    if method == "PUT":
+        listed[:] = body
+    else:
+        made.status, made.body = 200 if "shard-1" in listed else 503, "this is page-39713"
+        made.headers = {"x-shard": "shard-1"}
+    stage.calls.append(made)
+    time.sleep(0.02)
+    return made
+
+checks.call = proxy
+%s`
+
+func TestACounterexampleShowsTheListOfShardsAndCanBeRepeated(t *testing.T) {
+	run := func(script string) (why string, requests []string) {
+		folder := repository + "labs/ch06-sharded/sharding-proxy/implement"
+		why, calls := printedCalls(ostest.Python(t, fmt.Sprintf(ringWithoutWrap, script), library, folder))
+		for _, c := range calls {
+			requests = append(requests, c.Request)
+		}
+		return why, requests
+	}
+
+	_, shown := run(`checks.put(["shard-3", "shard-2"])
+print("\n".join(verdict("calm", lambda: checks.read(["page-39713"]))[1]))`)
+	require.Equal(t, []string{"PUT /shards shard-3, shard-2", "GET /pages/page-39713"}, shown)
+
+	why, again := run(fmt.Sprintf(`checks.repeat(%q, %q)
+news = ['{"time": 0, "judge": {"gaps": false, "lag": 0}}']
+print(json.loads(next(dialogues["rules"](news)))["output"])`, shown[0], shown[1]))
+	require.Contains(t, why, "although shard-2 was listed and alive; the list was [shard-2, shard-3]")
+	require.Equal(t, shown, again)
+}

@@ -18,8 +18,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
 
-const shownFaults = 4
-
 // Searches reports whether ddsctl chooses the faults of a stage.
 func (p *Pattern) Searches(stage format.Exercise) bool {
 	s := p.Format.Implement.Search
@@ -77,40 +75,50 @@ func survived(r search.Result) outcome {
 	return o
 }
 
-// causeWords names the faults that have led to a violation: those of the search, and the scripted ones.
+// causeWords names the faults that a violation needs, and the scripted ones that were active. It names a fault of the
+// search only if a repetition has confirmed it.
 func causeWords(r search.Result, scripted []string) string {
 	list := func(title string, texts []string) string { return title + "\n  - " + strings.Join(texts, "\n  - ") }
-	texts := search.Texts(r.Cause)
-	title := "The faults before that:"
+	texts, tried := search.Texts(r.Cause), plural.Count(r.Tried, "fault")
+
+	var words string
 	switch {
 	case len(texts) == 0 && len(scripted) > 0:
 		return list("This happens with only the faults of the stage's own checks:", scripted)
 	case len(texts) == 0: // ddsctl does not know what the tester does in the role of a neighbour
 		return "This happens without the faults of the search. Look at what your program was asked, " +
 			"and how its neighbours have answered."
-	case len(texts) > shownFaults:
-		title = fmt.Sprintf("The last of the %d faults before that:", len(texts))
-		texts = texts[len(texts)-shownFaults:]
-	case r.Repeated:
-		title = fmt.Sprintf("Of %s, this was enough to break the rule again:", plural.Count(r.Tried, "fault"))
+	case !r.Repeated:
+		words = fmt.Sprintf("This came after %s, but no repetition has confirmed a fault as the cause. "+
+			"It may also be a rare request, or a race.", plural.Count(len(texts), "fault"))
+	case r.Minimal:
+		words = list(fmt.Sprintf("Of %s, this was enough to break the rule again:", tried), texts)
+	case len(texts) <= search.MaxNamed:
+		words = list(fmt.Sprintf("Of %s, these broke the rule again; there was no time to try fewer:", tried), texts)
+	default:
+		words = fmt.Sprintf("%d faults broke the rule again; there was no time to find out which of them it needs.",
+			len(texts))
 	}
-	if r.HeldWithout {
-		title = "Without faults, the rules have held. " + title
+
+	if r.HeldWithout && r.Repeated {
+		words = "Without faults, the rules have held. " + words
 	}
 	if len(scripted) > 0 {
-		return list(title, texts) + "\n" + list("These faults of the stage's own checks were active, too:", scripted)
+		words += "\n" + list("These faults of the stage's own checks were active, too:", scripted)
 	}
-	return list(title, texts)
+	return words
 }
 
 // violation is an outcome that ends a round. It implements search.Violation.
 type violation struct {
 	outcome
 	scripted []string // the active faults that the stage's checks have injected, and not the search
+	requests []string // that show it, if the pattern can repeat them
 }
 
 func (v violation) Error() string             { return v.why }
 func (v violation) Rule() int                 { return v.rule }
+func (v violation) Requests() []string        { return v.requests }
 func (v violation) Failure() hostload.Failure { return v.failure }
 
 func (v violation) Suspects(f search.Fault) bool { return f.Moves != "" && f.Moves == v.stale }
@@ -152,6 +160,29 @@ func (r *rounds) command(ctx context.Context, c format.Command) (printed string,
 			check.FirstLine(out.Text))
 	}
 	return "", r.ending(ctx, r.ruled(ctx, ruling{Exit: out.Exit, Output: out.Text}, out.Err))
+}
+
+// Repeat implements search.Lab.
+func (r *rounds) Repeat(ctx context.Context, requests []string) error {
+	command := *r.pattern.Format.Implement.Search.Repeat
+	command.Run = slices.Concat(command.Run, requests)
+	_, err := r.command(ctx, command)
+	return err
+}
+
+// repeatable returns the requests to the program that show a failure, or nil if the pattern cannot repeat them.
+func (r *rounds) repeatable(o outcome) (requests []string) {
+	if r.pattern.Format.Implement.Search.Repeat == nil || o.broken == nil {
+		return nil
+	}
+
+	_, culprits := o.broken.explain(r.lab.recorded())
+	for _, c := range culprits {
+		if slices.Contains(o.broken.program, c.To) {
+			requests = append(requests, c.Request)
+		}
+	}
+	return requests
 }
 
 func (r *rounds) Calls() (calls []search.Call) {
@@ -210,7 +241,7 @@ func (r *rounds) ending(ctx context.Context, o outcome) error {
 		o.advice = fmt.Sprintf("Your program has called the old address of %s, which has a new one since its restart. "+
 			"If that is the cause, look up its name for each new connection.", o.stale)
 	}
-	v := violation{outcome: o}
+	v := violation{outcome: o, requests: r.repeatable(o)}
 	if !r.checked.IsZero() {
 		v.scripted = r.lab.recorded().activeFor(o.diagram.Calls, r.checked)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -177,6 +178,20 @@ func TestRulesThatDoNotReplyPassNothing(t *testing.T) {
 	}
 }
 
+func TestOnlyFaultsThatWereRepeatedAreNamed(t *testing.T) {
+	faults := func(n int) []search.Fault { return slices.Repeat([]search.Fault{{Text: "pause etcd"}}, n) }
+	for want, r := range map[string]search.Result{
+		`^This came after 8 faults, but no repetition has confirmed[^\n]*$`: {Cause: faults(8), HeldWithout: true},
+		`^This came after 1 fault, but no repetition has confirmed[^\n]*$`:  {Cause: faults(1), HeldWithout: true},
+
+		`^5 faults broke the rule again[^\n]*$`:       {Cause: faults(5), Repeated: true},
+		`no time to try fewer:(\n  - pause etcd){2}$`: {Cause: faults(2), Repeated: true},
+		`enough to break the rule again:(\n.*){5}$`:   {Cause: faults(5), Repeated: true, Minimal: true},
+	} {
+		require.Regexp(t, want, causeWords(r, nil))
+	}
+}
+
 func TestTheCauseListsTheFaultsOfTheStagesOwnChecks(t *testing.T) {
 	refusal := fault.Spec{Kind: "request", Targets: []string{"balancer->dictionary-[12]"},
 		Params: map[string]string{"action": "error", "operation": "GET /7*"}}
@@ -189,7 +204,7 @@ func TestTheCauseListsTheFaultsOfTheStagesOwnChecks(t *testing.T) {
 	const listed = ":\n  - error balancer->dictionary-[12] GET /7*"
 	require.Equal(t, "This happens with only the faults of the stage's own checks"+listed,
 		causeWords(search.Result{}, scripted))
-	both := causeWords(search.Result{Cause: []search.Fault{{Text: "pause etcd"}}}, scripted)
+	both := causeWords(search.Result{Cause: []search.Fault{{Text: "pause etcd"}}, Repeated: true}, scripted)
 	require.Contains(t, both, "  - pause etcd\nThese faults of the stage's own checks were active, too"+listed)
 	require.NotContains(t, causeWords(search.Result{}, nil), "any fault", "a neighbour may have trickled its body")
 }

@@ -31,6 +31,8 @@ type resultCards struct {
 	judged    time.Time      // when found was searched
 	trials    trialRunner
 	ended     bool // the try has come to its result
+	// inconclusive is true if the bars of that result do not support its conclusion.
+	inconclusive bool
 
 	mu     sync.Mutex // guards held and answer while a trial runs
 	held   *card.Card // the card on display, without the answer; it may be nil
@@ -63,7 +65,7 @@ func (c *resultCards) turn(s lesson.Step) {
 func (c *resultCards) restart() {
 	c.trials.stop()
 	c.begun, c.found, c.verdict = time.Now(), nil, moment.Verdict{}
-	c.ended, c.held = false, nil
+	c.ended, c.inconclusive, c.held = false, false, nil
 	if c.ws.Page != nil {
 		c.ws.Page.Hold(nil, nil)
 	}
@@ -152,6 +154,7 @@ func (c *resultCards) show(ctx context.Context) {
 	}
 	switch {
 	case result != nil:
+		c.inconclusive = result.Inconclusive
 		c.hold(result)
 	case c.step.Moment != nil && ctx.Err() == nil:
 		c.ws.Tell("What this step is meant to show did not happen in this run, so the lab stays live.")

@@ -12,9 +12,14 @@ import (
 // Explain implements lesson.Explainer. The card states the answer once the question is settled.
 func (s *Session) Explain(ctx context.Context, ex format.Exercise) error {
 	s.judged = ex.ID
-	if prediction, _ := s.Recall(ctx, ex); prediction != "" && !s.cards.hasShownResult() {
-		s.ws.Tell("The lab has not shown the result, so the author's answer decides.")
+	const notShown = "The lab has not shown the result, so the author's answer decides."
+	switch prediction, _ := s.Recall(ctx, ex); {
+	case prediction == "":
+	case !s.cards.hasShownResult():
+		s.ws.Tell(notShown)
 		s.cards.showUnknown(ex)
+	case s.cards.inconclusive:
+		s.ws.Tell(notShown)
 	}
 
 	if err := s.Grader.Explain(ctx, ex); err != nil {

@@ -322,6 +322,8 @@ exercises:
         - text: compose.yaml no longer shares a namespace, only the volume
           file: {path: compose.yaml, match: '^[^#]*\b(pid|ipc|network_mode)\W+(service|container|host)\b', absent: true}
         - text: the sidecar notifies the application, so a change still arrives within four seconds
+          figure: time until the change arrives
+          unit: ms
           command:
             node: etcd
             run: [/ddsctl, node, config-manager, lag, --page, "http://app:8080/config"]
@@ -329,6 +331,7 @@ exercises:
             match: '(\d+) ms'
             number: {max: 4000}
         - text: the sidecar survives the application's death
+          figure: nodes of config-manager that are down
           steps:
             - inject: [kill, app]
             - wait: 1s

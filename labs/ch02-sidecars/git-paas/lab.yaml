@@ -423,6 +423,8 @@ exercises:
       all: true
       checks:
         - text: a commit that works is still deployed
+          figure: time from push to deployment
+          unit: s
           command: {node: developer, run: [sh, /etc/lab/lag.sh], timeout: 120s, match: '([\d.]+) s', number: {max: 15}}
         - text: a commit that cannot run causes no errors
           steps:
@@ -447,6 +449,8 @@ exercises:
             match: ^rejected
           within: 20s
         - text: the sidecar still looks for commits at least every two seconds
+          figure: polling interval
+          unit: s
           command: {node: git-sync, run: [printenv, PERIOD], match: '^([\d.]+)s?$', number: {max: 2}}
     hints:
       - text: Change two lines under `environment` of `git-sync`. The comments there explain both.

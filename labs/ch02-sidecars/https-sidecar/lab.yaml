@@ -428,6 +428,8 @@ exercises:
       all: true
       checks:
         - text: even an error page has the header, with a max-age of one day
+          figure: max-age
+          unit: s
           command:
             node: certs
             # The service rejects this duration.

@@ -303,6 +303,7 @@ exercises:
           command: {node: topz, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/topz.txt"], match: '(?s)(--name (app|worker-a|worker-b) .*){3}'}
           within: 5s
         - text: the process that topz shows is the Redis of the service cache
+          figure: topz processes that the cache can see
           command: {node: cache, run: [sh, -c, "grep -lszx 'top[z]' /proc/[0-9]*/cmdline | wc -l"], number: {min: 1}}
         - text: no container sees the processes of the host
           file: {path: compose.yaml, match: '^[^#]*\bpid\W+host\b', absent: true}

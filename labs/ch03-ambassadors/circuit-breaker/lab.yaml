@@ -296,6 +296,7 @@ exercises:
         - text: buyers can pay on a good day
           steps:
             - until: max(stat:in_queue{node=shop}) < 1
+              figure: requests that wait at the shop
           expect: errors{workload=buyers} < 20%
           window: 10s
         - text: the ambassador does not hide the errors of the payment service
@@ -364,6 +365,7 @@ exercises:
           window: 4s
           weight: 2
         - text: the ambassador marks the slow service as down, instead of letting each payment time out
+          figure: servers that count as up
           steps:
             - inject: [delay, "payments->ambassador", --delay, 4s]
             - wait: 5s

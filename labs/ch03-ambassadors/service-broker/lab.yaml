@@ -194,6 +194,7 @@ lesson:
       - {label: while mysql-1 is dead, match: 'orders of Ann: (\d+)', unit: orders}
       - {label: after mysql-1 is back, match: '(?s)orders of Ann.*orders of Ann: (\d+)', unit: orders}
     conclusion: The order is missing after the failover, but mysql-2 fetches it when mysql-1 comes back with its disk.
+    conclusion_if: [while mysql-1 is dead == 0, after mysql-1 is back > 0]
     view: servers
     variant: cloud
     needs:
@@ -220,6 +221,7 @@ lesson:
     baseline: after five failed checks
     result: {check: 2, label: after eleven checks, unit: s, before: failover}
     conclusion: The broker now tolerates a pause of six seconds. The price is a longer outage when the database is really dead.
+    conclusion_if: [measured > baseline]
     code: Counting failed health checks
     view: servers
 
@@ -361,6 +363,8 @@ exercises:
           file: {path: compose.yaml, match: '^[^#]*--check-timeout\b', absent: true}
         # The broker measures the gap from the last successful check, so the moment of the kill does not matter.
         - text: a dead database always causes a failover within sixteen seconds
+          figure: time until the failover
+          unit: s
           steps:
             - *list
             - *healthy
@@ -389,6 +393,8 @@ exercises:
             number: {max: 16.7} # the last check may have to time out
         # A real pause would pass or fail by luck. The worst one lasts from the first failed check to the timeout of the last.
         - text: the broker tolerates a pause of six seconds, even one that begins just before a check
+          figure: tolerated pause
+          unit: s
           command:
             node: mysql-1
             run: [awk, '{ every = $1 / $3; if (every < 0.5) every = 0.5; printf "%.1f", ($3 - 1) * every + 0.5 }', /tmp/failover]

@@ -217,6 +217,7 @@ lesson:
       - {label: second request, match: '(?s)ERR.*(ERR[^\n]*)'}
       - {label: p99 latency of all requests, value: "p99{workload=shop}", unit: s}
     conclusion: The proxy answers every request for the dead shard with an error, and does not keep the client waiting.
+    conclusion_if: [p99 latency of all requests < 0.25]
     view: shards
     nodes: [twemproxy, redis-2]
     window: 2s
@@ -277,6 +278,7 @@ exercises:
       checks:
         # These checks name no shard, because their verdicts would give the answer away. The proxy's image has no redis-cli.
         - text: exactly one shard has the key "found"
+          figure: shards with the key
           command:
             node: twemproxy
             run:
@@ -410,6 +412,7 @@ exercises:
       checks:
         # Writes 90 keys through the proxy, and counts the shards that got at least 15.
         - text: while they are healthy, all three shards get their share of the keys
+          figure: shards that get their share
           command:
             node: twemproxy
             run:
@@ -426,6 +429,7 @@ exercises:
         - text: with redis-2 dead, fewer than one request in ten fails
           steps:
             - until: errors{workload=shop} < 1% for 4s # requests from the restart of the proxy time out after 1 s
+              figure: failed requests
             - inject: [kill, redis-2]
             - wait: 2s
           expect: errors{workload=shop} < 10%

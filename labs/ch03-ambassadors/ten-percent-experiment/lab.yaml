@@ -261,6 +261,7 @@ exercises:
         # Each user sends three requests that have only the name in common. Prints how many users got both versions.
         # The body shows which version wrote a response, and only v2 returns errors.
         - text: no user gets both versions, whatever the page, the address, the browser or the other cookies
+          figure: users who get both versions
           command:
             node: nginx
             run:
@@ -288,6 +289,7 @@ exercises:
         - text: the weight of the experiment is still 10%
           file: {path: experiment.conf, match: '^([^#]*[\s{;"])?[19]0(\.0+)?%'}
         - text: the whole name counts, so about 30 of 300 users with similar names get v2
+          figure: users who get v2
           command:
             node: nginx
             run:
@@ -352,6 +354,7 @@ exercises:
       all: true
       checks:
         - text: the experiment is still running
+          figure: ready nodes of web-v2
           expect: nodes_ready{service=web-v2} == 1
           window: 2s
         # A few seconds of traffic would not show such a weight.

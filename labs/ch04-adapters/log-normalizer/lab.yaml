@@ -202,6 +202,7 @@ lesson:
       - {label: "with a record, normalizer dead", match: '(?m)^app +\d+ +(\d+)', unit: lines}
       - {label: "with a record, normalizer back", match: '(?ms)settled +true.*^app +\d+ +(\d+)', unit: lines}
     conclusion: The lines wait in the log. The normalizer continues from its offset, so each becomes a record later, with its own timestamp.
+    conclusion_if: ["with a record, normalizer dead < written", "with a record, normalizer back >= written"]
     view: backlog
     nodes: [normalizer]
     claims:
@@ -281,6 +282,7 @@ exercises:
           within: 3s
         # Redis marks its routine lines about connections with "-".
         - text: Redis itself wrote the line, as a part of a longer message
+          figure: such lines in the log of Redis
           command:
             node: redis
             run: [awk, '/^[0-9]+:[A-Z] / { asked = $6 != "-" } asked && /^lost and found/ { n++ } END { print n + 0 }', /logs/redis.log]

@@ -135,7 +135,7 @@ lesson:
   - show: A healthy database
     needs:
       - &unlock {run: {node: mysql, run: [sh, /etc/lab/lock.sh, orders, end]}}
-      - &working {until: "errors{workload=shop} < 2%"}
+      - &working {until: "errors{workload=shop} < 2%", figure: failed requests}
     window: 2s
     claims:
       - {text: the adapter reports a healthy database, prints: '"result":"ok"'}
@@ -295,6 +295,7 @@ exercises:
           within: 4s
           weight: 2
         - text: you have ended exactly one session with SQL, that of the backup, without lock.sh or a restart
+          figure: ended sessions
           command:
             node: mysql
             run:

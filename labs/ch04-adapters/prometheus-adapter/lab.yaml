@@ -356,6 +356,7 @@ exercises:
                 [ "$size" ] && ((size - length < 4 && length - size < 4))
           within: 3s
         - text: Prometheus has the length of the list
+          figure: length of the list in Prometheus
           command:
             node: prometheus
             run: [promtool, query, instant, "http://localhost:9090", 'redis_key_size{job="redis",key="orders"}']

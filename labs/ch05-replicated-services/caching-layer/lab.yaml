@@ -185,6 +185,7 @@ lesson:
     answered_by: Empty the cache
   - show: Empty the cache
     conclusion: Lookups miss, and queue at the replicas, but do not fail. They are slow until the cache has filled again.
+    conclusion_if: [lookups that fail == 0]
     quantity: lookup latency (90th percentile)
     baseline: with a warm cache
     view: queues
@@ -228,6 +229,7 @@ lesson:
       text: Visitors get the stale page while the new one is fetched, so they no longer wait.
   - show: A stampede
     quantity: concurrent fetches of the same page
+    conclusion_if: [without it > with request coalescing]
     readings:
       - {label: with request coalescing, given: 1, unit: fetches}
       - {label: without it, value: "waiting{from=cache, to=front}", unit: fetches}
@@ -324,6 +326,8 @@ exercises:
         - text: the front page still takes half a second to generate
           file: {path: compose.yaml, match: '^[^#]*\b500ms'}
         - text: the front page is still valid for two seconds
+          figure: TTL
+          unit: s
           command: &validity
             node: cache
             run:
@@ -336,6 +340,8 @@ exercises:
             number: {min: 2, max: 2}
           within: 3s
         - text: nobody has to wait, for as long as a fetch takes
+          figure: grace period
+          unit: s
           command: &stale
             node: cache
             run:
@@ -348,8 +354,12 @@ exercises:
             timeout: 20s
             number: {min: 1}
         - text: after a quiet night, nobody gets a page that expired more than a minute ago
+          figure: grace period
+          unit: s
           command: {<<: *stale, number: {max: 60}}
         - text: the front page is still fetched every few seconds
+          figure: fetches of the front page
+          unit: /s
           expect: stat:http_requests_total_per_second{node=front} > 0.27
           window: 8s
           within: 10s
@@ -361,9 +371,13 @@ exercises:
           expect: errors{workload=visitors} < 2%
           window: 8s
         - text: it is not fetched more often than before
+          figure: fetches of the front page
+          unit: /s
           expect: stat:http_requests_total_per_second{node=front} < 0.9
           window: 8s
         - text: a page that was fetched in the background is valid for just as long
+          figure: TTL
+          unit: s
           command: *validity
     hints:
       - text: Varnish can serve an expired response and fetch a new one in the background.

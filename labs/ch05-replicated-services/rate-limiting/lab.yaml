@@ -164,6 +164,7 @@ lesson:
     baseline: above its limit
     result: {check: 2, label: below its limit, unit: "%", scale: 100, before: refused}
     conclusion: The greedy client sends less, so its requests are no longer rejected.
+    conclusion_if: [measured == 0]
     view: clients
     moment:
       when: ["failures{workload=greedy} < 1", "succeeded{workload=greedy} > 8"]

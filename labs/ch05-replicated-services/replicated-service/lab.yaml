@@ -126,6 +126,7 @@ lesson:
       - {text: lookups that fail, expect: "errors{workload=readers} < 1%"}
   - show: A replica dies
     quantity: lookups while one of three replicas is dead
+    conclusion_if: [served > failed]
     readings:
       - {label: served, value: succeeded, unit: /s}
       - {label: failed, value: failures, unit: /s}
@@ -181,6 +182,7 @@ lesson:
     baseline: with three replicas
     result: {check: 3, label: with four replicas, unit: "%", scale: 100, before: one-less}
     conclusion: With one replica more than the load needs, the survivors can serve all lookups.
+    conclusion_if: [measured == 0]
     view: load
     moment:
       when: ["outcomes{from=balancer, to=dictionary, outcome=ok} > 200", "failures < 5", "faults > 0"]
@@ -251,6 +253,7 @@ exercises:
       all: true
       checks:
         - text: all three replicas answer an HTTP probe of the balancer
+          figure: replicas that pass an HTTP probe
           command:
             node: balancer
             run:
@@ -265,6 +268,7 @@ exercises:
         - text: no lookup fails while dictionary-2 is loading
           steps:
             - until: errors{workload=readers} < 1% for 6s # lookups from the restart of the balancer time out after 3 s
+              figure: failed requests
             - inject: [restart, dictionary-2, --grace, 5s]
             # L7STS and L7RSP mean that HAProxy has rejected the status or the body of the probe's response.
             - run:
@@ -283,6 +287,7 @@ exercises:
           window: 3s
         # Retries could hide a probe that is too slow, or that decides nothing. The replica's own counters show what it was sent.
         - text: dictionary-2 got hardly any lookups while it was loading
+          figure: lookups while it was loading
           command:
             node: balancer
             run:
@@ -317,6 +322,8 @@ exercises:
                   /L7OK/ && $fall < 2 { print "one lost packet would take a healthy replica out of service"; exit 1 }'
         # Each probe opens a connection, and the kernel counts those.
         - text: the probes are no load of their own, at most 60 per second for all replicas
+          figure: probes
+          unit: /s
           steps:
             - traffic: {workload: readers, rate: 0}
           command:
@@ -395,10 +402,12 @@ exercises:
       all: true
       checks:
         - text: there is exactly one replica more than the load needs
+          figure: ready nodes of dictionary
           expect: nodes_ready{service=dictionary} == 4
           window: 1s
           within: 8s
         - text: no further replica is merely down
+          figure: nodes of dictionary that are down
           expect: nodes_down{service=dictionary} == 0
           window: 1s
         - text: lookups succeed while a replica is dead

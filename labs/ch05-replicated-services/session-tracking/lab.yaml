@@ -216,6 +216,7 @@ lesson:
       - {label: all, given: 8, unit: students}
       - {label: served by the same replica, match: '(?i)(\d+) x-served-by', unit: students}
     conclusion: One address has one hash, so all students land on one replica, and the other three get none of them.
+    conclusion_if: [served by the same replica == all]
     view: school
     variant: by-address
     needs: [*all-up]
@@ -243,7 +244,7 @@ exercises:
             - run: {node: replica-2, run: *forget}
             - run: {node: replica-3, run: *forget}
             - run: {node: replica-4, run: *forget}
-            - &known {until: "share{workload=readers,by=new} < 1%"}
+            - &known {until: "share{workload=readers,by=new} < 1%", figure: requests that start a new session}
             # No requests while the balancer detects the failure.
             - traffic: {workload: readers, rate: 0}
             - inject: [kill, replica-2]
@@ -280,6 +281,7 @@ exercises:
           window: 2s
           within: 8s
         - text: a new reader with a cookie starts one session, whatever she looks up
+          figure: new sessions
           command:
             node: balancer
             run:
@@ -295,6 +297,7 @@ exercises:
             number: {min: 1, max: 1}
           within: 3s
         - text: readers with different cookies are spread over four replicas
+          figure: replicas that get their share
           command:
             node: balancer
             run:

@@ -269,6 +269,7 @@ exercises:
       all: true
       checks:
         - text: both servers still have the name shop.test
+          figure: addresses of shop.test
           command: {node: cache, run: [sh, -c, "getent ahostsv4 shop.test | grep STREAM | wc -l"], number: {min: 2}}
           within: 3s
         - text: returning clients resume their session on either server

@@ -283,9 +283,11 @@ exercises:
       all: true
       checks:
         - text: shard-a still has one container
+          figure: ready nodes of shard-a
           expect: nodes_ready{service=shard-a} == 1
           window: 2s
         - text: there is one more container, and it is where the load is
+          figure: ready nodes of shard-c
           expect: nodes_ready{service=shard-c} == 2
           window: 2s
         - text: nine in ten readers of the hot page wait less than 400 ms
@@ -298,6 +300,7 @@ exercises:
           window: 5s
           within: 15s
         - text: shard-b still has one container
+          figure: ready nodes of shard-b
           expect: nodes_ready{service=shard-b} == 1
           window: 2s
     hints:

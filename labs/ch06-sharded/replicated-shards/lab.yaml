@@ -242,10 +242,12 @@ exercises:
       all: true
       checks:
         - text: shard-a still has two replicas
+          figure: ready nodes of shard-a
           expect: nodes_ready{service=shard-a} == 2
           window: 1s
           within: 3s
         - text: shard-b has as many replicas as it needs, and no more
+          figure: ready nodes of shard-b
           expect: nodes_ready{service=shard-b} == 3
           window: 1s
           within: 3s
@@ -258,6 +260,7 @@ exercises:
           window: 3s
           weight: 2
         - text: shard-c still has two replicas
+          figure: ready nodes of shard-c
           expect: nodes_ready{service=shard-c} == 2
           window: 1s
           within: 3s

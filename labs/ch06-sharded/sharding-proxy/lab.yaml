@@ -241,6 +241,7 @@ exercises:
             - traffic: {workload: consistent, rate: 180}
             - traffic: {workload: modulo, rate: 180}
             - until: share{by=MISS} < 1%
+              figure: cache misses
             - traffic: {workload: consistent, rate: 120}
             - traffic: {workload: modulo, rate: 120}
             - run: {node: proxy, run: [sh, /etc/lab/shards.sh, "4"]}
@@ -365,6 +366,8 @@ exercises:
           window: 3s
           weight: 2
         - text: the fourth shard gets its part of the requests of both groups
+          figure: requests to shard-4
+          unit: /s
           expect: stat:requests_per_second{node=shard-4} > 42
           window: 3s
           within: 4s

@@ -252,9 +252,11 @@ exercises:
       settings: [hedge, deadline]
       checks:
         - text: the root asks a second leaf if the first one takes long
+          figure: hedged requests
           command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^search_hedges_total (\S+)$', number: {min: 1}}
           within: 4s
         - text: the root still has fifty leaves
+          figure: leaves
           command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^search_leaves (\S+)$', number: {min: 50}}
           within: 4s
         - text: the leaves are as slow as before
@@ -268,6 +270,7 @@ exercises:
           within: 10s
           weight: 2
         - text: it costs fewer than fifteen extra requests per hundred
+          figure: extra requests per request
           expect: avg(stat:search_extra_load{node=root}) < 0.15
           window: 3s
     hints:
@@ -287,6 +290,7 @@ exercises:
       all: true
       checks:
         - text: there are few enough leaves for a short tail
+          figure: ready nodes of leaf
           expect: last(nodes_ready{service=leaf}) < 16
           window: 2s
         - text: fewer than one query in five is slow
@@ -294,6 +298,7 @@ exercises:
           window: 10s
           within: 40s # the root first has to divide the documents again
         - text: enough leaves are left to share the work, and together they hold all documents
+          figure: leaves that a query asks
           command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/search?q=light&limit=0"], match: '"total":235,.*"complete":true,"asked":([0-9]+)', number: {min: 6, max: 15}}
           within: 20s
     hints:

@@ -166,6 +166,7 @@ lesson:
       - {label: query 4, match: '(?:seconds \S+\s+){3}seconds (\S+)', unit: s}
       - {label: query 5, match: '(?:seconds \S+\s+){4}seconds (\S+)', unit: s}
     conclusion: The first queries wait for the deadline. Then the root suspends the leaf, and responds at once. All results are partial.
+    conclusion_if: [query 5 < query 1, results that are partial == 1]
     code: Merging partial results
     view: parts
     nodes: [root, leaf-2]
@@ -303,9 +304,11 @@ exercises:
       settings: [copies, deadline, partial, suspend_after, hedge]
       checks:
         - text: the documents are still divided among four leaves
+          figure: leaves that a query asks
           command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/search?q=the&limit=0"], match: '"asked":([0-9]+)', number: {min: 4}}
           within: 20s # the leaves first build their new indexes
         - text: a leaf holds only a part of the 31,102 verses
+          figure: verses on leaf-2
           command: {node: root, run: [/ddsctl, node, fetch, "http://leaf-2:8080/"], match: '"documents":([0-9]+)', number: {min: 1, max: 31101}}
           within: 3s
         - text: with leaf-1 dead, the root finds all 24,091 matching verses

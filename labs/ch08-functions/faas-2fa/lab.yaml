@@ -273,6 +273,7 @@ lesson:
       - {label: new logins, value: "stat:event_taken_total_per_second{node=functions}", unit: /s}
       - {label: new codes stored, value: "operations{from=functions, to=codes, operation=SET}", unit: /s}
     conclusion: The user gets one late message, with the latest code. Until then, each attempt stores a new code, so there are more codes than logins.
+    conclusion_if: [new codes stored > new logins]
     code: At-least-once delivery
     view: gateway
     claims:
@@ -321,6 +322,7 @@ exercises:
       all: true
       checks:
         - text: grace has a session
+          figure: sessions of grace
           command: {node: codes, run: [redis-cli, exists, "session:grace"], number: {min: 1}}
         - text: she got it with a code from her phone
           command:
@@ -465,18 +467,22 @@ exercises:
                     sys.exit(f"your program and the ID in the login's response were enough to compute {code}, without the phone and the variable SECRET")
                 print("the login's ID does not give the code away")
         - text: no login produces two messages
+          figure: duplicate messages
           steps:
             - traffic: {workload: logins, rate: 10}
           expect: increase(stat:ledger_duplicates{node=sms}) < 1
           window: 4s
         - text: the host retries when a response is lost
+          figure: retries recognized by their key
           expect: increase(stat:ledger_replayed{node=sms}) >= 1
           window: 4s
           within: 12s
         - text: every code that a user gets works
+          figure: codes that did not work
           expect: increase(stat:event_dead{node=phones}) < 1
           window: 4s
         - text: messages are still sent
+          figure: new messages
           expect: increase(stat:ledger_distinct{node=sms}) >= 1
           window: 4s
         - text: the host still makes twelve attempts

@@ -325,10 +325,12 @@ exercises:
       all: true
       checks:
         - text: more than 4.5 processes are busy on average
+          figure: busy processes
           expect: avg(stat:function_work_seconds_total_per_second{node=functions}) > 4.5
           window: 5s
           within: 9s
         - text: fewer than 7.5 processes are busy on average
+          figure: busy processes
           expect: avg(stat:function_work_seconds_total_per_second{node=functions}) < 7.5
           window: 5s
           within: 12s
@@ -401,6 +403,7 @@ exercises:
           within: 13s
           weight: 2
         - text: without traffic, at most one process is left
+          figure: processes
           steps:
             - traffic: {workload: shoppers, rate: 0}
             - traffic: {workload: prices, rate: 0}

@@ -372,12 +372,16 @@ exercises:
             - heal: true
           command: *settled
         - text: nobody is on the list twice
+          figure: duplicate subscriptions
           command: {node: newsletter, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"duplicates":([0-9]+)', number: {max: 0}}
         - text: the newsletter recognized the repeated requests by their keys
+          figure: retries recognized by their key
           command: {node: newsletter, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"replayed":([0-9]+)', number: {min: 1}}
         - text: nobody gets two emails
+          figure: duplicate emails
           command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"duplicates":([0-9]+)', number: {max: 0}}
         - text: the mail service recognized the repeated requests by their keys
+          figure: retries recognized by their key
           command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"replayed":([0-9]+)', number: {min: 1}}
         - text: no user is left out, because each one has a different key and failed requests are retried
           command:

@@ -174,6 +174,7 @@ lesson:
       text: The same twelve clients add again, and every increment is counted.
   - show: Replicas that compare
     quantity: increments with compare-and-swap
+    conclusion_if: [lost == 0, retried after a conflict > 0]
     readings:
       - {label: acknowledged, match: '(\d+) acknowledged'}
       - {label: lost, match: '(\d+) lost'}
@@ -294,6 +295,7 @@ exercises:
         - text: an increment is not counted twice if etcd's response is lost
           command: {node: tally-1, run: [python3, /app/check.py, failures], timeout: 30s}
         - text: no increment is lost if all three replicas write the same counter at the same time
+          figure: lost increments
           command: {<<: *audit, match: '(-?\d+) lost', number: {max: 0}}
         - text: each of the three replicas accepts increments
           steps:

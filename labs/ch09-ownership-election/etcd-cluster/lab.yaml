@@ -255,6 +255,7 @@ lesson:
       - {label: get an error, value: "failures{workload=at-1, kind!=timeout}", unit: /s}
       - {label: hang until the timeout, value: "failures{workload=at-1, kind=timeout}", unit: /s}
     conclusion: Without a quorum, etcd-1 cannot commit a write, and does not refuse it either. The other two members keep working.
+    conclusion_if: [succeed == 0, get an error == 0, hang until the timeout > 0]
     view: clients
     needs:
       - run: {node: etcd-2, run: [/ddsctl, node, etcd-client, --command-timeout, 20s, move-leader, etcd-2], timeout: 25s}
@@ -294,6 +295,7 @@ lesson:
     baseline: with a timeout of 3 s
     result: {check: 2, count: silence_ms, label: with a timeout of 1 s, unit: ms, before: write-gap}
     conclusion: With a shorter election timeout, the followers notice the leader's death sooner, so the outage is shorter.
+    conclusion_if: [measured < baseline]
     view: leader
     moment:
       when: ["role{role=leader} == 1", "succeeded{workload=at-*} > 0", "state{node=etcd-*, state=down} == 1"]

@@ -262,6 +262,8 @@ exercises:
         - text: contender-2 is running, and knows that it is not the owner
           command: {node: vault, run: [/ddsctl, node, fetch, --timeout, 3s, "http://contender-2:8080/status"], match: '"holds":false'}
         - text: the last owner released the lock instead of letting it expire, so the vault was unused for at most 1800 ms
+          figure: time without an owner
+          unit: ms
           command: {node: vault, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^vault_gap_ms (\S+)$', number: {max: 1800}}
           within: 1s
         - text: the lock was not taken away from the last owner while it still used the vault
@@ -423,6 +425,7 @@ exercises:
             - *noticed
           history: {model: lock, counts: {holders: {min: 2}}, command: *kept}
         - text: it rejected the owner that was too late
+          figure: rejected requests
           command: {node: vault, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^vault_refused (\S+)$', number: {min: 1}}
     hints:
       - text: The vault cannot know who owns the lock now. But what does a request with token 9 tell it about the owner with token 7?

@@ -213,6 +213,7 @@ lesson:
     answered_by: none
   - show: One stage is down
     quantity: work while tag is down
+    conclusion_if: [runs of detect > 0, finished items == 0]
     readings:
       - {label: runs of detect, value: "stat:stage_jobs_total_per_second{node=detect}", unit: /s}
       - {label: finished items, value: "stat:worker_jobs_total_per_second{outcome=done}", unit: /s}
@@ -349,6 +350,7 @@ exercises:
             - run: {node: detect, run: [sh, -ec, *send, send, "1", "3"], timeout: 35s}
           command: {node: detect, run: [sh, -ec, *send, send, "3", "2"], timeout: 35s}
         - text: items are finished as before
+          figure: finished items
           steps:
             - traffic: {workload: orders, rate: 3}
           expect: increase(stat:workqueue_done{node=queue}) >= 1

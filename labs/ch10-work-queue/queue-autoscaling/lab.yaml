@@ -247,10 +247,12 @@ exercises:
     do:
       checks:
         - text: within 12 seconds, the scaler changes direction at least three times
+          figure: changes of direction
           steps:
             # An old backlog would keep any scaler at its limit.
             - traffic: {workload: orders, rate: 0}
             - until: stat:workqueue_waiting{node=queue} < 4
+              figure: waiting orders
               within: 2m
             - traffic: {workload: orders, rate: 3}
             - wait: 1s
@@ -305,6 +307,7 @@ exercises:
             - run: {node: queue, run: [/ddsctl, node, fetch, --method, POST, --body, camera-0, "http://source:8080/api/v1/items"]}
           command: {node: queue, run: [/ddsctl, node, fetch, --timeout, 25s, "http://127.0.0.1:8080/settled?within=20s"], match: '"settled":true,"unaccounted":0,"waiting":0', timeout: 30s}
         - text: in the lab, the slots follow a load of three orders per second
+          figure: slots
           steps:
             - traffic: {workload: orders, rate: 3}
           expect: last(stat:worker_slots{node=worker}) >= 3

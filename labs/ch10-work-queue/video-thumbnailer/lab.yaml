@@ -305,6 +305,7 @@ exercises:
       checks:
         # Asks the workers, because the manager also counts an invented token as too late.
         - text: a worker has continued after its lease had expired, and the manager has rejected it
+          figure: late results
           command:
             node: worker-1
             run:

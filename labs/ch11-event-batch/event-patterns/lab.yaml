@@ -364,6 +364,8 @@ exercises:
                 stored /data/all-[0-9]*/*.log | comm -23 /tmp/sent - | complain "did not reach the topic all"
           within: 10s
         - text: no visits bypass the splitter, so the merger has nothing to read while it is dead
+          figure: visits that the merger reads
+          unit: /s
           steps:
             - inject: [kill, splitter]
             - wait: 4s

@@ -209,6 +209,7 @@ lesson:
       - {text: some users have more than one, prints: ' [1-9]\d* read more than once'}
   - show: One lost response
     quantity: what one lost response causes
+    conclusion_if: [duplicate emails == lost responses]
     readings:
       - {label: lost responses, given: 1}
       - {label: duplicate emails, match: 'duplicates +(\d+)'}
@@ -247,6 +248,7 @@ lesson:
       text: The paused consumer has caught up, and its old choices have overwritten newer ones.
   - show: The same loss, with an idempotency key
     quantity: what one lost response causes
+    conclusion_if: [duplicate emails == 0, retries recognized by their key > 0]
     readings:
       - {label: duplicate emails, match: 'duplicates +(\d+)'}
       - {label: retries recognized by their key, match: 'replayed +(\d+)'}
@@ -351,16 +353,19 @@ exercises:
           command: {node: mailer, run: [python3, /app/checks.py, distinct], timeout: 45s}
         # Sign-ups pile up while an earlier version of the program is down.
         - text: in the lab, the mailer catches up with the waiting sign-ups
+          figure: waiting sign-ups
           expect: last(stat:consumer_lag{node=mailer}) < 100
           window: 1s
           within: 3m
         - text: responses of mail still get lost
+          figure: lost responses
           steps:
             - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
             - run: {node: mail, run: [/ddsctl, node, fetch, --method, POST, "http://sign-ups:8080/begin"]}
             - wait: 6s
           command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"lost":([0-9]+)', number: {min: 3}}
         - text: every new user gets an email
+          figure: users without an email
           command: &audit
             node: mail
             run: [/ddsctl, node, kafka, audit, --within, 40s, --producer, "http://sign-ups:8080", --ledger, "http://mail:8080/letters"]
@@ -368,8 +373,10 @@ exercises:
             match: ' [1-9]\d* acknowledged, (\d+) lost'
             number: {max: 0}
         - text: nobody gets a second email
+          figure: users with several emails
           command: {<<: *audit, match: '(\d+) read more than once'}
         - text: mail has recognized the retries by their keys
+          figure: retries recognized by their key
           command: {node: mail, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"replayed":([0-9]+)', number: {min: 1}}
     hints:
       - text: The mail service has to recognize a retry. What do all requests for one sign-up have in common, and no request for another one?
@@ -399,10 +406,12 @@ exercises:
         - text: all partitions share the work
           command: {node: choices, run: [python3, /app/checks.py, spread], timeout: 45s}
         - text: in the lab, there are still two consumers
+          figure: ready nodes of profiles
           expect: last(nodes_ready{service=profiles}) >= 2
           window: 1s
           within: 5s
         - text: with one consumer paused, no older choice overwrites a newer one
+          figure: choices that have overwritten a newer one
           steps:
             - wait: 2s
             - run: {node: accounts, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/forget"]}
@@ -412,8 +421,10 @@ exercises:
             - wait: 3s
           command: &counts {node: accounts, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/counts"], match: '"back":(\d+)', number: {max: 0}}
         - text: the choices of all ten users reach accounts
+          figure: users whose choices arrive
           command: {<<: *counts, match: '"distinct":(\d+)', number: {min: 10}}
         - text: they keep arriving
+          figure: choices that have arrived
           command: {<<: *counts, match: '"records":(\d+)', number: {min: 60}}
     hints:
       - text: Kafka keeps the order only within a partition. Which choices must stay in order, and which field do they have in common?

@@ -191,6 +191,7 @@ lesson:
     view: parts
   - show: Give up
     quantity: abandoned reports and wasted work
+    conclusion_if: [abandoned reports > 0, "finished parts, thrown away > 0"]
     readings:
       - {label: abandoned reports, value: "stat:join_failed", unit: reports}
       - {label: "finished parts, thrown away", value: "stat:join_wasted_parts", unit: parts}
@@ -316,10 +317,14 @@ exercises:
             - inject: [delay, "quarter-3->join", --delay, 600ms]
           command: *ordered
         - text: with one producer frozen, the report is released within about five seconds, and lists the missing part
+          figure: time until the report is released
+          unit: s
           steps:
             - inject: [pause, quarter-3]
           command: {<<: *ordered, match: '"state":"partial".*"missing":\["quarter-3"\],"seconds":([0-9.]+)', number: {max: 6}}
         - text: the time limit is at most five seconds
+          figure: time limit
+          unit: s
           # Without parameters, this request changes nothing.
           command: {node: join, run: [/ddsctl, node, fetch, --method, PUT, "http://127.0.0.1:8080/policy"], match: '"patience_seconds":([0-9.]+)', number: {max: 5}}
     hints:

@@ -164,6 +164,7 @@ lesson:
       - {label: on a single machine, match: 'equal: .* (\d+) in all', unit: words}
       - {label: "by the workers, despite the crash", match: 'equal: .* (\d+) in all', unit: words}
     conclusion: A step that runs again stores its result under the same name, so each word counts exactly once.
+    conclusion_if: ["by the workers, despite the crash == 791450"]
     code: The reduction tree
     view: tree
     needs:
@@ -262,6 +263,8 @@ exercises:
                     for (w in right) if (got[w] != right[w] || !right[w]) fail("counts \"" w "\" " (got[w] + 0) " times instead of " right[w])
                   }' - got
         - text: all map steps together write less than 1 MB
+          figure: output of the map steps
+          unit: bytes
           command: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 115s, --method, POST, "http://127.0.0.1:8080/runs?within=110s"], match: '"state":"done".*"map_bytes":([0-9]+)', number: {min: 100000, max: 1000000}, timeout: 2m}
         - text: the result is the same as on a single machine (a merge needs sorted lines)
           command: {node: worker-1, run: [sh, /etc/lab/alone.sh], match: "equal: ", timeout: 1m}

@@ -295,10 +295,13 @@ exercises:
       all: true
       checks:
         - text: each quantile is known to within 10 %, and the counts are exact
+          figure: largest uncertainty of a quantile
+          unit: "%"
           steps:
             - run: {node: coordinator, run: [/ddsctl, node, fetch, --timeout, 115s, --method, POST, "http://127.0.0.1:8080/runs?within=110s"], match: '"state":"done"', timeout: 2m}
           command: {node: worker-1, run: [sh, /etc/lab/alone.sh], match: 'equal: .* to within ([0-9]+) %', number: {max: 10}, timeout: 1m}
         - text: there are at most 60 buckets
+          figure: buckets
           command: {node: worker-1, run: [sh, /etc/lab/alone.sh], match: 'verses in ([0-9]+) buckets', number: {max: 60}, timeout: 1m}
         - text: for another text, 60 buckets are enough to know every length from 100 to 2,000 to within 10 %
           command:

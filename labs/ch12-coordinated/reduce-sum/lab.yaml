@@ -134,6 +134,7 @@ lesson:
     baseline: all 13 averaged at once
     given: 69
     conclusion: A few long verses count as much as many short ones. Merging in pairs weights the parts unevenly, which adds to the error here.
+    conclusion_if: [measured > baseline]
     view: means
     moment:
       when: ["stat:from_means{word=begat} > 20", "stat:from_sums{word=begat} < 18"]

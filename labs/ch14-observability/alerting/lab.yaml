@@ -322,6 +322,7 @@ exercises:
       all: true
       checks:
         - text: no alert arrives while everything works
+          figure: alerts
           steps:
             - *clear
             - wait: 5s
@@ -330,6 +331,7 @@ exercises:
             <<: *alerts
             number: {max: 0}
         - text: an alert arrives when the payment service freezes
+          figure: alerts
           steps:
             - inject: [pause, payments]
             - wait: 8s
@@ -338,6 +340,7 @@ exercises:
             number: {min: 1}
           weight: 2
         - text: a second alert arrives when the shop freezes
+          figure: alerts
           steps:
             - inject: [pause, shop]
             - wait: 8s
@@ -346,6 +349,7 @@ exercises:
             number: {min: 2}
         # An alert for the average of both services would still be firing, however low its threshold is.
         - text: the payment service has an alert of its own, which has ended while only the shop is frozen
+          figure: alerts that have ended
           steps:
             - inject: [pause, shop]
             - wait: 3s
@@ -431,6 +435,7 @@ exercises:
       all: true
       checks:
         - text: no alert arrives while the shop can be reached, even if it has no users and the probe fails for three seconds
+          figure: alerts
           steps:
             - traffic: {workload: users, rate: 0}
             - wait: 10s
@@ -441,6 +446,7 @@ exercises:
             - wait: 3s
           command: *silent
         - text: an alert arrives when the port is blocked
+          figure: alerts
           steps:
             - inject: [cut, "client->proxy", "blackbox->proxy", "pager->proxy", "host->proxy", --port, "8080"]
             - wait: 15s
@@ -484,6 +490,7 @@ exercises:
       all: true
       checks:
         - text: an alert for the long incident arrives
+          figure: alerts
           steps:
             # Most errors of an earlier check must have left the last minute when the shop freezes.
             - run:
@@ -491,6 +498,7 @@ exercises:
                 run: [promtool, query, instant, "http://localhost:9090", 'sum(increase(haproxy_backend_http_responses_total{service="shop",code="5xx"}[33s])) or vector(0)']
                 match: '=> (\d+)'
                 number: {max: 200}
+              figure: errors of the last 33 seconds
               within: 45s
             - wait: 10s
             - *clear
@@ -498,11 +506,13 @@ exercises:
             - wait: 16s
           command: *heard
         - text: no alert is late
+          figure: late alerts
           command:
             <<: *alerts
             match: '(?m)^pager_late_alarms (\d+)$'
             number: {max: 0}
         - text: no alert is a false alarm
+          figure: false alarms
           steps:
             - &freeze {inject: [pause, shop]}
             - &short {wait: 3s}
@@ -513,9 +523,11 @@ exercises:
             match: '(?m)^pager_false_alarms (\d+)$'
             number: {max: 0}
         - text: the alert ends when the service works again
+          figure: new alerts
           steps: [*clear]
           command: *silent
         - text: an alert arrives when short outages of the shop add up to a long incident
+          figure: alerts
           steps: [*freeze, *short, *thaw, &break {wait: 6s}, *freeze, *short, *thaw, *break, *freeze, *short, *thaw, *break, *freeze, *short, *thaw, *short]
           command: *heard
         - text: with simulated metrics, the alerts of both services follow the burn rate, and the probe still has its alert

@@ -245,6 +245,7 @@ exercises:
       all: true
       checks:
         - text: Jaeger stores at most one in five of the 750 requests of 15 seconds
+          figure: stored traces
           steps:
             # The lab's slow and failed requests are all alike, so a later check needs others. They are dated yesterday, and `traces` does not show them.
             - run:
@@ -280,8 +281,10 @@ exercises:
             timeout: 30s
             number: {min: 1, max: 160} # random samples vary
         - text: it stores the slow ones
+          figure: stored traces of slow requests
           command: {node: jaeger, run: [sh, -ec, *decided, slow], timeout: 30s, number: {min: 12}} # of 15
         - text: it stores the failed ones
+          figure: stored traces of failed requests
           command: {node: jaeger, run: [sh, -ec, *decided, failed], timeout: 30s, number: {min: 7}} # of 9
         - text: it stores every slow or failed request, however slow it is and wherever it fails
           command:

@@ -292,9 +292,10 @@ exercises:
       checks:
         - text: together, the three index servers hold enough verses to do without any one of them
           steps:
-            - &loaded-1 {until: "min(stat:documents{node=index-1}) > 0"}
-            - &loaded-2 {until: "min(stat:documents{node=index-2}) > 0"}
+            - &loaded-1 {until: "min(stat:documents{node=index-1}) > 0", figure: verses on index-1}
+            - &loaded-2 {until: "min(stat:documents{node=index-2}) > 0", figure: verses on index-2}
             - until: min(stat:documents{node=index-3}) > 0
+              figure: verses on index-3
           command:
             node: answers
             run:
@@ -314,24 +315,31 @@ exercises:
               - "20" # the learner may have changed a few documents
             timeout: 60s
         - text: index-1 does not hold the whole library
+          figure: verses on index-1
           expect: max(stat:documents{node=index-1}) < 30000
           window: 1s
         - text: index-2 does not hold the whole library
+          figure: verses on index-2
           expect: max(stat:documents{node=index-2}) < 30000
           window: 1s
         - text: index-3 does not hold the whole library
+          figure: verses on index-3
           expect: max(stat:documents{node=index-3}) < 30000
           window: 1s
         - text: users find their verses without index-1
+          figure: questions whose verse is found
+          unit: "%"
           steps:
             - inject: [kill, index-1]
             - *crowd
             - wait: 5s
             # found_percent does not count users who get an error.
-            - &answered {until: "errors{workload=users} < 20%", within: 5s}
+            - &answered {until: "errors{workload=users} < 20%", figure: failed requests, within: 5s}
           expect: avg(stat:found_percent{node=answers}) > 88
           window: 3s
         - text: users find their verses without index-2
+          figure: questions whose verse is found
+          unit: "%"
           steps:
             - *loaded-1
             - inject: [kill, index-2]
@@ -341,6 +349,8 @@ exercises:
           expect: avg(stat:found_percent{node=answers}) > 88
           window: 3s
         - text: users find their verses without index-3
+          figure: questions whose verse is found
+          unit: "%"
           steps:
             - *loaded-2
             - inject: [kill, index-3]
@@ -371,6 +381,8 @@ exercises:
         - text: answers show what was added and removed
           command: {node: answers, run: [retrieval, fresh], match: 'after at most', timeout: 60s}
         - text: the index servers leave the library time for its other work, with at most two requests per second
+          figure: requests to the library
+          unit: /s
           expect: avg(stat:polls_per_second{node=library}) <= 2
           window: 6s
     hints:
@@ -392,8 +404,11 @@ exercises:
       all: true
       checks:
         - text: the right verse is there for at least 70 % of the questions
+          figure: questions whose verse is found
+          unit: "%"
           command: {node: answers, run: [retrieval, examine], match: 'found: (\d+) %', number: {min: 70}, timeout: 60s}
         - text: there are fewer than 400 words to read
+          figure: words to read
           command: {node: answers, run: [retrieval, examine], match: 'to read: (\d+) words', number: {max: 399}, timeout: 60s}
         - text: the index has all verses, with their original text
           # The guide removes one verse.

@@ -224,6 +224,8 @@ exercises:
           window: 5s
           weight: 2
         - text: hardly any request is finished for a caller who has left
+          figure: requests finished in vain
+          unit: /s
           steps:
             - traffic: {workload: users, rate: 30}
             # The change of traffic after the previous check has cancelled the users' open requests. They end within two

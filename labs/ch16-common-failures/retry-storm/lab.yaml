@@ -312,6 +312,8 @@ exercises:
           command: {node: gateway, run: [python3, /program/checks.py, outage], timeout: 45s}
         # With budgets, 20 requests cause 20 × 1.1³ = 26.6 queries. A reset fails a query whatever its timeout is.
         - text: while all queries fail, 20 requests per second cause only about a third more queries
+          figure: database queries
+          unit: /s
           steps:
             - inject: [reset, "stock->database"]
             - traffic: {workload: users, rate: 20}
@@ -322,6 +324,7 @@ exercises:
         - text: requests succeed again when the database is fast again
           steps:
             - until: errors{workload=users} < 1% for 4s
+              figure: failed requests
             - inject: [delay, "stock->database", --delay, 300ms]
             - wait: 5s
             - heal: true
@@ -396,10 +399,12 @@ exercises:
       all: true
       checks:
         - text: the shop has a spare
+          figure: ready nodes of shop
           expect: nodes_ready{service=shop} >= 2
           window: 1s
           within: 3s
         - text: stock has a spare, so the shop does not have to do without it
+          figure: ready nodes of stock
           expect: nodes_ready{service=stock} >= 2
           window: 1s
           within: 3s
@@ -407,7 +412,9 @@ exercises:
           steps: # an earlier attempt may have started a storm
             - traffic: {workload: users, rate: 0}
             - until: max(stat:calls_per_second{service=stock}) < 1
+              figure: database queries per second
             - until: max(stat:in_queue{node=database}) < 1
+              figure: queries that wait at the database
             - traffic: {workload: users, rate: 8}
             - inject: [kill, shop-1]
           expect: errors{workload=users} < 5%

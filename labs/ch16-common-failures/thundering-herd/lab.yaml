@@ -120,6 +120,7 @@ lesson:
       # The herd of an earlier outage has left.
       - traffic: {workload: users, rate: 0}
       - until: max(stat:in_queue{node=web}) < 1
+        figure: requests that wait at web
       - traffic: {workload: users, rate: 10}
     claims:
       - {text: the server returns a page, prints: "web: ok"}
@@ -304,6 +305,8 @@ exercises:
           expect: errors{workload=users} < 10%
           window: 3s
         - text: the herd is the same as before, so each user sends three requests within six seconds
+          figure: requests of the browsers
+          unit: /s
           steps:
             - inject: [pause, web]
             - wait: 7s

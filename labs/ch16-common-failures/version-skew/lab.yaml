@@ -351,6 +351,7 @@ exercises:
           window: 6s
           weight: 2
         - text: orders-2 reports a new version
+          figure: version
           command: {node: orders-2, run: [/ddsctl, node, fetch, --any-status, --print, "header:X-Version", "http://127.0.0.1:8080/orders/2"], number: {min: 2}}
     hints:
       - text: "`read` and `write` are lists. What if a list has more than one name?"
@@ -423,6 +424,7 @@ exercises:
           # A request may be lost while a replica restarts.
           throughout: {workload: new-app, failed: 2, reset: [{run: *import}]}
         - text: every order has a postcode, and none has a zip
+          figure: orders with a postcode
           command: {node: orders-1, run: [/ddsctl, node, fetch, "http://balancer:8080/names"], match: '^\{"item":\d+,"postcode":(\d+)\}$', number: {min: 1000}}
         - text: old and new orders keep their values
           command:

@@ -34,6 +34,8 @@ type Card struct {
 	// Answer is the right choice of the question that the experiment decides, once the reader may know it.
 	Answer   string `json:",omitempty"`
 	Sentence string
+	// Inconclusive is true if the Sentence stands in for a conclusion that the measurement does not support.
+	Inconclusive bool `json:",omitempty"`
 }
 
 // Pointer precedes the sentence.

@@ -80,11 +80,11 @@ func Run(ctx context.Context, nodes Nodes, c format.Command) Output {
 	down := errors.Is(err, engine.ErrNotFound) || errors.Is(err, engine.ErrConflict)
 	switch {
 	case err != nil && late: // the engine's message would quote a whole script
-		err = fmt.Errorf("the command in %s has not ended in time: %w", c.Node, limited.Err())
+		err = reworded{fmt.Sprintf("the command in %s has not ended in time", c.Node), limited.Err()}
 	case down && !IsTester(&c): // as above
 		err = fmt.Errorf("%s is not running, so the check cannot look at it: its log may have the reason", c.Node)
 	case err != nil:
-		err = Unmeasured(err)
+		err = Unmeasured(withoutScript(err, c.Run))
 	case err == nil && IsTester(&c) && crashed(exit, text):
 		err = Unmeasured(errors.New(cmp.Or(lastLine(text), "the tester ended without a result")))
 	}
@@ -96,11 +96,28 @@ func Run(ctx context.Context, nodes Nodes, c format.Command) Output {
 	return out
 }
 
+// reworded is an error whose message does not quote its cause.
+type reworded struct {
+	message string
+	cause   error
+}
+
+func (r reworded) Error() string { return r.message }
+func (r reworded) Unwrap() error { return r.cause }
+
+// withoutScript returns an error that names only the program of a command, if the engine has quoted all of it.
+func withoutScript(err error, command []string) error {
+	if len(command) < 2 {
+		return err
+	}
+	return reworded{strings.ReplaceAll(err.Error(), strings.Join(command, " "), command[0]), err}
+}
+
 // Trimmed returns the Raw output in the form that is judged.
 func Trimmed(raw string) string { return strings.TrimSpace(strings.ToValidUTF8(raw, "?")) }
 
 // timeoutWords are those of Run, of Go, of curl and of Python.
-var timeoutWords = regexp.MustCompile(`(?i)deadline exceeded|timed out|i/o timeout`)
+var timeoutWords = regexp.MustCompile(`(?i)has not ended in time|deadline exceeded|timed out|i/o timeout`)
 
 // TimedOut reports whether the error or the output of a command says that it has run out of time.
 func TimedOut(message string) bool { return timeoutWords.MatchString(message) }

@@ -68,10 +68,21 @@ func Until(
 		return why == nil
 	})
 	if errors.Is(err, observe.ErrTimeout) {
-		return fmt.Errorf("the lab does not reach %s: %w", text, why)
+		return Unreached{Condition: condition, Why: why}
 	}
 	return err
 }
+
+// Unreached is the error for a condition that was not met in time.
+type Unreached struct {
+	Condition expect.Expectation
+	Why       error // such as "measured 12%"
+}
+
+func (u Unreached) Error() string {
+	return fmt.Sprintf("the lab does not reach %s: %v", u.Condition, u.Why)
+}
+func (u Unreached) Unwrap() error { return u.Why }
 
 // judgeLasting judges a condition with a duration, which must be true in each Snapshot of that time, and for
 // the requests that were due in it. If these are too few, it adds earlier ones.

@@ -11,11 +11,15 @@ import (
 )
 
 // Conclude returns the result card of a step, or nil if it has no result. found is nil if no moment has come. A card
-// without bars is to show the step's view at that moment.
+// without bars is to show the step's view at that moment. It has its conclusion only if the measurement supports it.
 func (s Step) Conclude(v Verdict, found *Found, seen []telemetry.Snapshot) *card.Card {
 	c := s.result(v, found, seen)
 	if c == nil {
 		return nil
+	}
+
+	if objection := s.objection(c, v, found, seen); objection != "" {
+		c.Sentence, c.Inconclusive = objection, true
 	}
 
 	c.Question = s.Decides

@@ -27,6 +27,8 @@ type Step struct {
 	Question      *Question      `json:"question,omitempty"`
 	Recheck       *Recheck       `json:"recheck,omitempty"`
 	Demonstration *Demonstration `json:"demonstration,omitempty"`
+	// ConclusionIf are the premises of the sentence on its card.
+	ConclusionIf []string `json:"conclusion_if,omitempty"`
 
 	// Fixes is the name of the earlier step whose problem this one solves, or "".
 	Fixes      string                 `json:"fixes,omitempty"`
@@ -61,7 +63,7 @@ func StepsOf(lab *format.Lab) (steps []Step) {
 		}
 		s.Decides = answeredAt(lab, s.Name, answeredby.Show, answeredby.Exercise)
 		s.View, s.Nodes, s.Moment = declared.View, declared.Nodes, declared.Moment
-		s.Demonstration = demonstrationOf(declared)
+		s.Demonstration, s.ConclusionIf = demonstrationOf(declared), declared.ConclusionIf
 		s.declareFix(lab, declared)
 		s.Views = lab.Variants[s.Variant].Views
 		steps = append(steps, s)

@@ -31,6 +31,8 @@ type Lab interface {
 	Begin(ctx context.Context, solo bool) error
 	// Sequences sends short sequences of requests.
 	Sequences(ctx context.Context) error
+	// Repeat sends the Requests of a violation again.
+	Repeat(ctx context.Context, requests []string) error
 	// Rehearse brings an outcome about without a fault, and returns the program's calls for its request.
 	Rehearse(ctx context.Context, outcome string) ([]Call, error)
 	// Calls returns what the program has asked of its neighbours since then.
@@ -52,6 +54,8 @@ type Violation interface {
 	Failure() hostload.Failure
 	// Suspects reports whether the evidence points to a fault.
 	Suspects(f Fault) bool
+	// Requests returns the requests that show it, or nil if the lab cannot repeat them.
+	Requests() []string
 }
 
 // Untried is the reason why a fault could not happen.
@@ -89,6 +93,8 @@ type Result struct {
 	// Cause are the faults before the violation. If Repeated is true, these alone have broken the same rule again.
 	Cause    []Fault
 	Repeated bool
+	// Minimal is true if they have also been repeated without each one of them, and the rule has then held.
+	Minimal bool
 	// HeldWithout is true if the rules have held in a round without any fault.
 	HeldWithout bool
 }

@@ -26,6 +26,7 @@ type broken struct {
 	doubtful bool
 	late     bool
 	stale    string
+	request  string // that the lab can repeat
 }
 
 func (b broken) Error() string { return fmt.Sprint("rule ", b.rule) }
@@ -44,12 +45,15 @@ func (b broken) Failure() hostload.Failure {
 
 func (b broken) Suspects(f Fault) bool { return b.stale != "" && f.Moves == b.stale }
 
+func (b broken) Requests() []string { return strings.Fields(b.request) }
+
 // fakeLab is a program whose behaviour depends on the faults of the current round, which its functions get as lines.
 type fakeLab struct {
 	judge, calm func(faults string) error
 	calls       func(faults string) []Call
 	outcomes    map[string][]Call
 	sequences   error
+	repeated    error  // by the requests of a violation
 	impossible  string // a part of the text of faults that cannot happen
 
 	mu       sync.Mutex
@@ -77,6 +81,8 @@ func (l *fakeLab) Judge(context.Context) error { return l.ask(l.judge) }
 func (l *fakeLab) Calm(context.Context) error  { return errors.Join(l.ask(l.judge), l.ask(l.calm)) }
 
 func (l *fakeLab) Sequences(context.Context) error { return l.sequences }
+
+func (l *fakeLab) Repeat(context.Context, []string) error { return l.repeated }
 
 func (l *fakeLab) Rehearse(_ context.Context, outcome string) ([]Call, error) {
 	return l.outcomes[outcome], nil
@@ -169,6 +175,7 @@ func TestAFailingScheduleIsShrunkToItsCause(t *testing.T) {
 		require.Equal(t, 3, r.Violation.Rule())
 		require.Equal(t, 2, strings.Count(fmt.Sprint(Texts(r.Cause)), "kill app"), "seed %d", seed)
 		require.LessOrEqual(t, len(r.Cause), 4, "seed %d", seed)
+		require.False(t, r.Minimal && len(r.Cause) > 2, "seed %d", seed)
 	}
 }
 
@@ -211,6 +218,44 @@ func TestABugThatNeedsNoFaultIsNotBlamedOnOne(t *testing.T) {
 	require.NotEmpty(t, lab.rounds[0])
 	require.Empty(t, r.Cause)
 	require.Equal(t, 2, r.Violation.Rule(), "that of the round without faults")
+}
+
+// rareRequest is a program that fails once, on a request that the users do not send again.
+func rareRequest() *fakeLab {
+	lab := &fakeLab{}
+	lab.calm = func(string) error {
+		if len(lab.rounds) == 1 {
+			return broken{rule: 8, request: "/page-39713"}
+		}
+		return nil
+	}
+	return lab
+}
+
+func TestARareRequestIsRepeatedWithoutFaults(t *testing.T) {
+	lab := rareRequest()
+	lab.repeated = broken{rule: 6}
+	r := schedule(t, lab, 1)
+	require.Empty(t, r.Cause)
+	require.Equal(t, lab.repeated, r.Violation)
+	require.Equal(t, []bool{false, true}, lab.solo)
+	require.Empty(t, lab.rounds[1])
+
+	r = schedule(t, rareRequest(), 1)
+	require.Equal(t, 8, r.Violation.Rule())
+	require.False(t, r.Repeated, "its faults have only come before it")
+}
+
+func TestASingleFaultIsRepeatedBeforeItIsBlamed(t *testing.T) {
+	read := format.CallFaults{Link: "app->web-1", Kinds: []string{"error"}}
+	for isCause, lab := range map[bool]*fakeLab{true: {calm: breaksAfter(1, "error")}, false: rareRequest()} {
+		lab.calls = repairs
+		r, err := sweepOf(t, lab, read)
+		require.NoError(t, err)
+		require.Len(t, r.Cause, 1)
+		require.Equal(t, isCause, r.Repeated)
+		require.Equal(t, isCause, r.Minimal)
+	}
 }
 
 func TestACallToAnOldAddressPointsToTheMove(t *testing.T) {

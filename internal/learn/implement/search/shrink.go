@@ -18,41 +18,80 @@ const (
 	controlLimit = 10 * time.Second
 )
 
+// MaxNamed is the largest number of faults that still explain a violation, unless it is known to need them all.
+const MaxNamed = 4
+
 // shrink replaces the cause of the violation with fewer faults that break the same rule, for as long as it finds some.
 // It first tries none at all, which a solo round has done at its beginning. lasted is how long the round has run.
 func (s *Search) shrink(ctx context.Context, solo bool, lasted time.Duration) {
-	if len(s.result.Cause) == 0 {
+	if len(s.result.Cause) == 0 || s.breaksByRequestsAlone(ctx) {
 		return
 	}
 	s.result.HeldWithout = solo
 	if !solo && !s.control(ctx, min(lasted, controlLimit)) {
 		return
 	}
+
 	deadline := time.Now().Add(shrinkLimit)
-	harmless := map[string]bool{}
+	harmless := map[string]bool{keyOf(nil): true}
 	for candidates := s.candidates(solo); len(candidates) > 0 && time.Now().Before(deadline); {
 		faults := candidates[0]
 		candidates = candidates[1:]
-		key := fmt.Sprint(Texts(faults))
-		if harmless[key] || len(faults) == 0 || len(faults) == len(s.result.Cause) {
+		if harmless[keyOf(faults)] || len(faults) == len(s.result.Cause) {
 			continue
 		}
+
 		s.Doing(fmt.Sprintf("failed; trying %d of %d faults", len(faults), len(s.result.Cause)))
-		r, violation, err := s.run(ctx, script{solo, func(ctx context.Context, r *round) error {
-			return r.play(ctx, closeGaps(faults), func(int) {})
-		}})
-		if err != nil { // the violation stands
+		switch repeated, err := s.replay(ctx, solo, faults); {
+		case err != nil: // the violation stands
 			return
+		case repeated:
+			candidates = s.candidates(solo)
+		default:
+			harmless[keyOf(faults)] = true
 		}
-		if !s.repeats(violation) {
-			harmless[key] = true
-			continue
-		}
-		s.result.Violation = violation
-		s.result.Cause = r.faults()
-		s.result.Repeated = true
-		candidates = s.candidates(solo)
 	}
+
+	if !s.result.Repeated && len(s.result.Cause) <= MaxNamed { // so far, they have only come before the violation
+		s.Doing("failed; trying the same faults again")
+		_, _ = s.replay(ctx, solo, s.result.Cause) // after an error, they count as not repeated
+	}
+	isUntried := func(faults []Fault) bool { return !harmless[keyOf(faults)] }
+	s.result.Minimal = s.result.Repeated && !slices.ContainsFunc(withoutOne(s.result.Cause), isUntried)
+}
+
+func keyOf(faults []Fault) string { return fmt.Sprint(Texts(faults)) }
+
+// replay runs a round with some faults. If the same rule breaks again, they become the cause.
+func (s *Search) replay(ctx context.Context, solo bool, faults []Fault) (repeated bool, err error) {
+	r, violation, err := s.run(ctx, script{solo, func(ctx context.Context, r *round) error {
+		return r.play(ctx, closeGaps(faults), func(int) {})
+	}})
+	if err != nil || !s.repeats(violation) {
+		return false, err
+	}
+
+	s.result.Violation, s.result.Cause, s.result.Repeated = violation, r.faults(), true
+	return true, nil
+}
+
+// breaksByRequestsAlone sends the requests of the violation again, without users and without faults. If any rule
+// breaks, that becomes the violation. The users of a control round would hardly send the same rare request.
+func (s *Search) breaksByRequestsAlone(ctx context.Context) bool {
+	requests := s.result.Violation.Requests()
+	if len(requests) == 0 {
+		return false
+	}
+
+	s.Doing("failed; sending the same requests without faults")
+	send := func(ctx context.Context, _ *round) error { return s.Lab.Repeat(ctx, requests) }
+	r, outcome, err := s.settle(ctx, script{solo: true, play: send})
+	if err != nil || outcome != hostload.Failed {
+		return false
+	}
+
+	s.result.Violation, s.result.Cause = r.violation, nil
+	return true
 }
 
 // repeats reports whether a round has broken the same rule again. v may be nil.
@@ -106,6 +145,11 @@ func subsets(faults []Fault) (lists [][]Fault) {
 	if n > 1 {
 		lists = append(lists, faults[n/2:], faults[:n/2])
 	}
+	return append(lists, withoutOne(faults)...)
+}
+
+// withoutOne returns a list for each fault, with all the others.
+func withoutOne(faults []Fault) (lists [][]Fault) {
 	for i := range faults {
 		lists = append(lists, slices.Concat(faults[:i], faults[i+1:]))
 	}

@@ -33,6 +33,8 @@ type Claims struct {
 	Results []expect.Result
 	Bases   []check.Basis // of the results
 	Printed string        // by the step's commands
+
+	declared []format.Claim
 }
 
 // claimedLab is the running lab that claims are about.
@@ -44,7 +46,7 @@ type claimedLab interface {
 // checkClaims compares the claims of a step with the output of its commands and with the lab, until all of them hold in
 // one window or claimPatience has passed.
 func checkClaims(ctx context.Context, step format.LessonStep, printed string, lab claimedLab) (Claims, error) {
-	checked := Claims{Printed: printed}
+	checked := Claims{Printed: printed, declared: step.Claims}
 	judge := check.Lab{Nodes: lab, Printed: printed}
 	var checks []check.Check
 	for _, claim := range step.Claims {
@@ -80,13 +82,17 @@ func (c Claims) Disturbed() bool {
 // Say prints each claim with its figure.
 func (c Claims) Say(con *console.Console) {
 	con.Tell("")
-	for _, r := range c.Results {
+	for i, r := range c.Results {
+		if r.Verdict == expect.Fails {
+			r = c.plainFailure(i)
+		}
+
 		line := r.Text
 		if r.Measured != "" {
 			line += ": " + shownValue(r)
 		}
 		con.Tell("%s  %s", con.Mark(r.Verdict), line)
-		if r.Verdict != expect.Holds {
+		if r.Verdict != expect.Holds && r.Why+r.Expected != "" {
 			con.Tell("   %s", cmp.Or(r.Why, "expected "+r.Expected))
 		}
 	}
@@ -94,6 +100,18 @@ func (c Claims) Say(con *console.Console) {
 		con.Tell("The lab did not show what the text says. Your points are not affected.")
 	}
 	con.Tell("")
+}
+
+// plainFailure returns the result of a claim that has failed, without the exit code and the pattern of its command.
+func (c Claims) plainFailure(i int) expect.Result {
+	if i >= len(c.declared) || c.declared[i].Command == nil || c.Bases[i].Problem != "" {
+		return c.Results[i]
+	}
+
+	out := check.Output{Exit: c.Bases[i].Exit, Text: c.Bases[i].Output}
+	r := check.Figure{}.JudgeCommand(*c.declared[i].Command, out)
+	r.Text, r.Verdict = c.Results[i].Text, expect.Fails
+	return r
 }
 
 // shownValue returns what was measured for a claim. If it holds, the value is rounded like that of a prediction.

@@ -9,14 +9,31 @@ from collections import Counter
 from collections.abc import Iterable
 
 from contract import COLD, pause, stage, stop_users, unclear, user, users
-from rules import NOTICE, SHARDS, back_after, deaths, require_page, shard
-from tester import WARM_UP_LIMIT, Call, call, expect, fail, require, rng, rule, serve, step, together, until, warm
+from rules import NOTICE, PAGE, SHARDS, back_after, deaths, require_page, shard
+from tester import (
+    WARM_UP_LIMIT,
+    Call,
+    call,
+    expect,
+    fail,
+    require,
+    rng,
+    rule,
+    serve,
+    shorten,
+    step,
+    together,
+    until,
+    warm,
+)
 
 ODD_KEYS = ["0", "page-1", "page-10", "Page-1", "pages", "shards", "shard-1", "caf%C3%A9", "a%20b", "x" * 200]
+PUT = "PUT /shards "  # the list follows in the label of such a request
 
 Survey = dict[str, Call]  # a request for each key
 
 listed = SHARDS[:3]
+in_force: list[Call] = []  # the request that has set that list, if any
 first: Survey = {}  # what later surveys of the stage are compared with
 popular: list[str] = []  # the keys that the users read again and again
 seats = threading.Semaphore(7)  # for the readers; the operator has the eighth
@@ -29,7 +46,8 @@ def request(key: str, timeout: float = 3) -> Call:
     return made
 
 
-def page(key: str, *before: Call) -> Call:
+def page(key: str) -> Call:
+    before = list(in_force)
     with rule(8):
         made = expect(request(key), 200, before=before)
         require_page(made)
@@ -38,26 +56,27 @@ def page(key: str, *before: Call) -> Call:
     return made
 
 
-def read(keys: Iterable[str], *before: Call, at_once: int = 1) -> Survey:
+def read(keys: Iterable[str], at_once: int = 1) -> Survey:
     """Requests the keys in a new order, so that a proxy cannot pass by taking the shards in turn.
 
     By default it sends one request at a time, so that a diagram shows no calls for other keys.
     """
     order = list(keys)
     rng.shuffle(order)
-    return dict(zip(order, together(lambda key: page(key, *before), order, at_once), strict=True))
+    return dict(zip(order, together(page, order, at_once), strict=True))
 
 
 def try_put(shards: list[str]) -> Call:
     global listed
     listed = shards
-    label = "PUT /shards " + ", ".join(shards)
+    label = PUT + ", ".join(shards)
     return call("proxy", "PUT", "/shards", shards, headers={"Content-Type": "application/json"}, timeout=8, label=label)
 
 
 @rule(8)
 def put(shards: list[str]) -> Call:
-    return expect(try_put(shards), 200, 204)
+    in_force[:] = [expect(try_put(shards), 200, 204)]
+    return in_force[0]
 
 
 @unclear()
@@ -130,7 +149,7 @@ def even() -> None:
 @step
 def add() -> None:
     change = put(SHARDS)
-    after = read(first, change)
+    after = read(first)
     require_unmoved(first, after, "moved between old shards when shard-4 was added", change, changed="shard-4")
     require_even(after, change)
 
@@ -140,7 +159,7 @@ def remove() -> None:
     gone = rng.choice(SHARDS[:3])
     change = put([name for name in reversed(SHARDS) if name != gone])
     how = f"moved between the remaining shards when {gone} was removed"
-    require_unmoved(first, read(first, change), how, change, changed=gone)
+    require_unmoved(first, read(first), how, change, changed=gone)
 
 
 @step
@@ -201,6 +220,17 @@ def begin() -> None:
     tour()
     change_under_load()
     users()
+
+
+@step
+def repeat(*requests: str) -> None:
+    """Sends the requests of a counterexample again. The rules judge them."""
+    shortened = {shorten(PAGE + key): key for key in ODD_KEYS}
+    for label in requests:
+        if label.startswith(PUT):
+            put(label.removeprefix(PUT).split(", "))
+        elif label.startswith(PAGE):
+            visit(shortened.get(label, label.removeprefix(PAGE)))
 
 
 @user(4)

@@ -53,8 +53,16 @@ class Reading:
         return list(dict.fromkeys(change.shards for change in self.changes))
 
     def shown(self, *earlier: "Reading") -> list[Call]:
-        puts = [change.put for change in self.changes[-1:] if change.put and not change.put.open]
-        return [*(reading.call for reading in earlier), *puts, self.call]
+        """Returns some earlier requests and this one, each after the PUT that has set its list."""
+        calls: dict[int, Call] = {}
+        for reading in (*earlier, self):
+            ended = [change.put for change in reading.changes if not (change.put and change.put.open)]
+            calls.update((id(made), made) for made in (*ended[-1:], reading.call) if made)
+        return list(calls.values())
+
+    def on_list(self, why: str) -> str:
+        """Adds the list to a reason. After a start, or during a PUT, no request in the diagram shows it."""
+        return f"{why}; the list was " + " or ".join(f"[{', '.join(sorted(shards))}]" for shards in self.lists)
 
 
 judged: set[int] = set()
@@ -169,7 +177,7 @@ def on_the_list() -> None:
         if answered(r.call):
             name = shard(r.call)
             listed = any(name in shards for shards in r.lists)
-            require(listed, f"{r.label} came from {name}, which is not on the list", *r.shown())
+            require(listed, r.on_list(f"{r.label} came from {name}, which is not on the list"), *r.shown())
             require(name not in r.dead, f"{r.label} has not gone to a shard: {name} is dead", r.call)
 
 
@@ -179,7 +187,7 @@ def no_request_fails() -> None:
         if not answered(r.call) and all(shards & r.healthy and len(shards - r.healthy) <= 2 for shards in r.lists):
             why = f"a request failed ({r.call.response}), although {min(r.lists[-1] & r.healthy)} was listed and alive"
             with rule(8 if r.lists[-1] <= r.healthy else 6):
-                fail(why, *r.shown())
+                fail(r.on_list(why), *r.shown())
 
 
 def objection(r: Reading, shards: Shards) -> Reading | None:
@@ -216,7 +224,7 @@ def keys_stay() -> None:
         if all(objections) and (earlier := objections[-1]):
             number, why = broken_rule(r, earlier)
             with rule(number):
-                fail(f"{r.label} has moved from {shard(earlier.call)} to {name}, {why}", *r.shown(earlier))
+                fail(r.on_list(f"{r.label} has moved from {shard(earlier.call)} to {name}, {why}"), *r.shown(earlier))
         if len(r.changes) == 1 and r.lists[0] <= r.healthy:
             preferences.update(((r.key, name, other), r) for other in r.lists[0] - {name})
 
@@ -241,4 +249,4 @@ def same_substitute() -> None:
             earlier = substitutes.setdefault((r.key, shards, shards & r.dead), r)
             old, new = shard(earlier.call), shard(r.call)
             why = f"{r.label} went to {old} and then to {new}, although the same shards were listed and dead"
-            require(old == new, why, *r.shown(earlier))
+            require(old == new, r.on_list(why), *r.shown(earlier))
