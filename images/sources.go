@@ -8,7 +8,7 @@ import (
 
 // nodeSources contains the source files that guides name. A test of the catalogue reports any that is missing.
 //
-//go:embed node/cacheaside/cacheaside.go node/configmanager/configmanager.go node/configmanager/tell.go
+//go:embed node/configmanager/configmanager.go node/configmanager/tell.go
 //go:embed node/contender/contender.go node/contender/own.go node/functions/deliver.go node/functions/pool/pool.go
 //go:embed node/join/barrier/barrier.go node/kafka/consumer/consumer.go node/kafka/stage/route.go
 //go:embed node/kafka/stage/stage.go node/kafka/topics/topics.go node/ledger/ledger.go node/mysqlhealth/mysqlhealth.go

@@ -18,7 +18,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/images/node/cacheaside"
 	"github.com/ddsctl/ddsctl/images/node/contender"
 	"github.com/ddsctl/ddsctl/images/node/dictionary"
 	"github.com/ddsctl/ddsctl/images/node/functions"
@@ -75,7 +74,6 @@ func services(t *testing.T) map[string]http.Handler {
 	sender, err := producer.New(producer.Options{Brokers: []string{"127.0.0.1:1"}})
 	require.NoError(t, err)
 	return map[string]http.Handler{
-		"cacheaside":         new(cacheaside.Service).Handler(),
 		"contender":          new(contender.Contender).Handler(),
 		"dictionary":         new(dictionary.Server).Handler(),
 		"functions":          host.Handler(),
@@ -110,7 +108,9 @@ func services(t *testing.T) map[string]http.Handler {
 }
 
 // removedServices lists the released packages whose roles were removed when the last lab stopped using them.
-var removedServices = []string{}
+var removedServices = []string{
+	"cacheaside",
+}
 
 // variable is a part of a route that the client chooses, for example {name}.
 var variable = regexp.MustCompile(`\{[^$}]*\}`)

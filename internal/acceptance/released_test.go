@@ -146,7 +146,9 @@ func requireKept(t *testing.T, released []byte, value any) {
 }
 
 // removedRoles lists the released roles of `ddsctl node` that were removed when the last lab stopped using them.
-var removedRoles = []string{}
+var removedRoles = []string{
+	"node cache-aside",
+}
 
 func TestARemovedRoleIsGoneAndHasAnUpgradeStep(t *testing.T) {
 	root := newRoot()

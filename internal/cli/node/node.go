@@ -20,7 +20,6 @@ import (
 func NewCommand(con *console.Console) *cobra.Command {
 	cmd := command.Group("node", "Run one of the programs that work inside a lab",
 		"Runs one of the programs that work inside a lab's containers. They are not meant to be used on the host.",
-		newCacheAsideCommand(con),
 		newCertsCommand(con),
 		newClientCommand(con),
 		newClockCommand(con),

@@ -42,7 +42,7 @@ func TestTheVariantOfAProgramHasTheSolutionOfItsTask(t *testing.T) {
 	for task, variant := range map[programTask]string{
 		counterTask: "compare", fencingTask: "fencing", scalerTask: "little", mailerTask: "careful",
 		{"signup-flow", "in-order"}: "careful", budgetTask: "budget", backoffTask: "gentle", bulkheadTask: "bulkhead",
-		deadlineTask: "deadline", loginTask: "careful",
+		deadlineTask: "deadline", loginTask: "careful", invalidationTask: "invalidate",
 	} {
 		lab, ex := task.open(t)
 		text, err := lab.File(lab.Format.Variants[variant].Files[programsOf(ex)[0]])
