@@ -149,6 +149,12 @@ class Store:
 cache, store = Cache(), Store()
 
 
+@functools.lru_cache(maxsize=16)
+def _log(failure: str, _second: int) -> None:
+    """Logs a failure, unless it was already logged within the same second."""
+    sys.stderr.write(f"a request has failed: {failure}\n")
+
+
 def _checked(key: str) -> str:
     if not re.fullmatch(r"[!-~]{1,250}", key):
         raise Failure(400, "a key has at most 250 ASCII characters and no spaces")
@@ -184,7 +190,7 @@ def serve(read_page: Callable[[str], str], write_page: Callable[[str, str], None
         try:
             return dispatch(request)
         except ConnectionError as error:
-            sys.stderr.write(f"{request.method} /{'/'.join(request.path)}: {error}\n")
+            _log(str(error), int(time.monotonic()))
             raise Failure(502, str(error)) from None
         finally:
             if _lookup.result:

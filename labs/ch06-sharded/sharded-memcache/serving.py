@@ -150,6 +150,9 @@ class Server:
         self.mutex = threading.Lock()
 
     def run(self) -> None:
+        # A thread that waits for the interpreter wakes up at this interval. With the default of 5 ms, hundreds of them
+        # would use all the CPU time for that, and an overload would never end.
+        sys.setswitchinterval(0.5)
         for _ in range(MIN_SPARE):
             self.add_thread()
         threading.Event().wait()
