@@ -3,6 +3,7 @@ package format
 // retitled contains today's titles of the steps of the catalogue's lessons, by lab and by their former titles. Stored
 // progress and recordings name steps by their titles.
 var retitled = map[string]map[string]string{
+	"doc-search":     {"One leaf for comparison": "Four leaves at once"},
 	"image-pipeline": {"Your own picture": "Your own image", "A closed lane": "Kill a shard"},
 	"kafka-pubsub":   {"Kill a reader": "Kill a consumer"},
 	"signup-flow":    {"Count the letters": "Count the emails", "Pause a reader": "Pause a consumer"},

@@ -1,14 +1,10 @@
 version: 1
 title: One leaf per word
-summary: Queries with four words are spread over four leaves, then sent to a single leaf, then made of common words. At the end, a leaf dies.
+summary: Queries with four words are spread over four leaves, first with rare words and then with common ones. At the end, a leaf dies.
 lab: doc-search
+variant: parallel
 phases:
   - {name: words, for: 8s}
-  - name: question
-    for: 8s
-    traffic:
-      - workload: readers
-        mix: [{operation: request, path: "/search?q=light+darkness+day+night&ask=question"}]
   - name: common
     for: 8s
     traffic:
@@ -27,9 +23,8 @@ phases:
       - {name: heal, heal: kill}
 expect:
   - errors < 2%
-  # Four lookups of 20 ms each: in parallel, or one after another.
+  # Four lookups of 20 ms each: one after another, they would take 80 ms.
   - p50 < 60ms during words
-  - p50 > 80ms during question
   - p50 < 70ms between kill and heal
   # The leaves send whole lists, and common words have long ones.
   - link_bytes{from=root,to=leaf-1} < 80kB/s during words

@@ -44,26 +44,23 @@ dead-leaf:
 
 hedge:
   solution:
-    about: If a lookup is late, the root also asks a second leaf, and takes the first response.
+    about: The root starts all lookups at once, hedges the late ones, and stops waiting at the deadline.
     variant: hedged
   wrong:
-    - about: too small a budget
-      edits: [{file: root.yaml, old: "after: 0s, budget: 0.1", new: "after: 60ms, budget: 0.1"}]
-      fails: nine out of ten
-    - about: a budget that limits nothing
-      edits: [{file: root.yaml, old: "after: 0s, budget: 0.1", new: "after: 60ms, budget: 1"}]
-      fails: double their work
-    - about: every lookup is sent twice
-      edits: [{file: root.yaml, old: "after: 0s, budget: 0.1", new: "after: 1ms, budget: 1"}]
-      fails: on time are sent only once
-    - about: a short deadline drops the late lookups
-      edits:
-        - {file: root.yaml, old: "after: 0s, budget: 0.1", new: "after: 60ms, budget: 0.1"}
-        - {file: root.yaml, old: "deadline: 1s", new: "deadline: 200ms"}
-      fails: does not give up
+    - about: the root also waits for the lookups that have missed the deadline
+      variant: hedged
+      edits: [{file: root.py, old: "for lookup in done}", new: "for lookup in lookups}"}]
+      fails: after 1 s
+    - about: a short deadline drops the late lookups instead of hedging them
+      variant: parallel
+      edits: [{file: root.py, old: "DEADLINE = 1.0", new: "DEADLINE = 0.06"}]
+      fails: after 1 s
   explanation: |
-    When a lookup is late, the root asks a second leaf as well, and uses the first response that arrives. The query takes the time `after` plus one
-    lookup, instead of more than 300 ms. The root cancels the late request, so that the slow leaf does no useless work.
+    All lookups start at once, so a query takes as long as its slowest lookup. If one is late, the root asks a second leaf as well, and uses the
+    first response. The query then takes 60 ms plus one lookup, instead of more than 300 ms.
 
-    Here this costs 25% more requests, because a quarter of all lookups are late. The budget protects you on the day when every leaf is late because
-    all of them are overloaded: without a limit, the root would then double their work.
+    The deadline is for the case that no leaf responds in time. The result is then partial: it also has verses that lack the missing word. That is
+    why a short deadline cannot replace hedging.
+
+    Here hedging costs 25% more lookups, because a quarter of them are late. If all leaves were late because they are overloaded, it would double
+    their work. So a real root limits its hedged requests with a budget, as the one in the lab `leaf-count` does.

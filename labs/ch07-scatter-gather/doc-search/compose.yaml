@@ -1,4 +1,4 @@
-# A root in front of four leaves. Each leaf holds the index of the whole text, and each word of a query is looked up on a different leaf.
+# A root in front of four leaves. Each leaf holds the index of the whole text, so the root can look up any word on any leaf.
 # Start it with `ddsctl lab up doc-search`, or with `docker compose up` after `ddsctl image build` has built the images.
 name: doc-search
 
@@ -34,11 +34,17 @@ services:
 
   root:
     <<: *hardened
-    image: ddsctl/node
-    command: [node, search, root]
+    image: ddsctl/python
+    command: [python3, /app/root.py]
+    environment:
+      LEAVES: leaf-1:8080 leaf-2:8080 leaf-3:8080 leaf-4:8080
     ports: ["127.0.0.1:20700:8080"]
     configs:
-      - {source: root, target: /etc/search/root.yaml}
+      - {source: root, target: /app/root.py}
+      - {source: plumbing, target: /app/plumbing.py}
+      - {source: leaves, target: /app/leaves.py}
+      - {source: client, target: /app/client.py}
+      - {source: checks, target: /app/checks.py}
     # The name of a stopped container does not resolve. With ndots:1 the engine's DNS reports that at once instead of asking the host's name
     # servers.
     dns_opt: ["ndots:1"]
@@ -49,10 +55,15 @@ services:
       leaf-3: {condition: service_started}
       leaf-4: {condition: service_started}
     mem_limit: 128m
+    pids_limit: 1000 # a thread for each connection and each lookup
 
 configs:
   leaf: {file: ./leaf.yaml}
-  root: {file: ./root.yaml}
+  root: {file: ./root.py}
+  plumbing: {file: ./plumbing.py}
+  leaves: {file: ./leaves.py}
+  client: {file: ./client.py}
+  checks: {file: ./checks.py}
 
 volumes:
   corpus: {}

@@ -4,8 +4,8 @@ title: Document search with scatter/gather
 chapter: 7
 pattern: scatter/gather
 section: "Hands On: Distributed Document Search"
-terms: [scatter/gather, distributed search, fan-out, inverted index, postings list, straggler, hedged request]
-summary: A root looks up each word of a query on a different leaf, in parallel. Measure what that speeds up, and what one slow leaf costs.
+terms: [scatter/gather, distributed search, fan-out, inverted index, postings list, straggler, deadline, hedged request]
+summary: A root can look up each word of a query on a different leaf, in parallel. Measure what that speeds up and what one slow leaf costs, and then write that root.
 
 services:
   corpus: {kind: corpus, role: job}
@@ -38,7 +38,6 @@ workloads:
   - name: readers
     target: http://root:8080
     arrival: {process: poisson, rate: 10}
-    connections: 16
     timeout: 2s
     answered_by: X-Answer # complete or partial
     mix:
@@ -61,10 +60,11 @@ experiments:
     value: p50{workload=readers}
     must: &complete
       - {expect: "share{workload=readers,by=partial} < 5%", otherwise: results are partial, trade_off: true}
-    price_in_words: A query needs four requests instead of one, and waits for the slowest.
+    price_in_words: A query needs four leaves instead of one, and waits for the slowest.
     designs:
-      - {label: ask one leaf, variant: one-leaf}
+      - label: ask one leaf
       - label: scatter the words
+        variant: parallel
         should: help
         why: Four leaves look up one word each, at the same time.
   - name: straggler
@@ -86,7 +86,7 @@ experiments:
       unit: /s
       worth: Worth it while the leaves have spare capacity. Under overload, it adds to the load.
     designs:
-      - label: no hedging
+      - {label: no hedging, variant: parallel}
       - label: hedge late lookups
         variant: hedged
         should: help
@@ -96,21 +96,21 @@ experiments:
 try:
   - label: send a query
     run: curl -sS -w 'seconds   %{time_total}\n' 'http://127.0.0.1:20700/search.txt?q=light+darkness+day+night&limit=0' | grep -E '^(total|hedged|seconds)'
-    about: four words, looked up on four leaves
-  - label: send a hedged query
-    run: curl -sS -w 'seconds   %{time_total}\n' 'http://127.0.0.1:20700/search.txt?q=light+darkness+day+night&limit=0&hedge=60ms' | grep -E '^(total|hedged|seconds)'
-    about: the root asks a second leaf if a lookup takes more than 60 ms
+    about: the time of one query with four words
+  - label: freeze that leaf
+    run: ddsctl fault inject pause leaf-4
+    about: it never responds, so a query needs a deadline or a hedged request
   - label: kill that leaf
     run: ddsctl fault inject kill leaf-4
     about: is a dead leaf worse than a slow one?
 
 variants:
-  one-leaf:
-    about: the root sends each whole query to one leaf
-    files: {root.yaml: root-one-leaf.yaml}
+  parallel:
+    about: the root looks up all words at once, each on a different leaf
+    files: {root.py: root_parallel.py}
   hedged:
-    about: the root asks a second leaf if a lookup takes more than 60 ms
-    files: {root.yaml: root-hedged.yaml}
+    about: the root also asks a second leaf if a lookup takes more than 60 ms
+    files: {root.py: root_hedged.py}
 
 views:
   - name: query
@@ -129,9 +129,11 @@ views:
 
 lesson:
   - show: One query
+    code: One word after another
     claims:
       - {text: six verses contain all four words, prints: '(?m)^total +6$'}
       - {text: the root sent five requests to leaves, prints: '(?m)^asked +5$'}
+      - {text: the query took at least 80 ms, prints: '(?m)^seconds +(0[.,](0[89]|[1-9])|[1-9])'}
   - exercise: four-words
     question: Four leaves look up one word each, in parallel. How long does a query take?
     quantity: median query latency with healthy leaves
@@ -143,19 +145,19 @@ lesson:
       window: 2s
       mark: root
       text: The four lookups run at the same time, so a query takes little longer than one of them.
-  - show: One leaf for comparison
+  - show: Four leaves at once
+    variant: parallel
     experiment: parallel-lookups
     conclusion: Scatter/gather answers one query sooner, because its leaves work at the same time.
     claims:
-      - {text: one leaf found the same six verses, prints: '(?ms)^total +6$.*^asked +1$'}
-      - {text: it needed at least 80 ms, prints: '(?m)^seconds +(0[.,](0[89]|[1-9])|[1-9])'}
+      - {text: four leaves found the same six verses, prints: '(?m)^total +6$'}
       - {text: median latency with four leaves, expect: "p50{workload=readers} < 80ms"}
     window: 2s
   - exercise: slowest
     question: A query needs four leaves, and one takes 320 ms instead of 20 ms. What is the median query latency?
     answered_by: A slow leaf
   - show: A slow leaf
-    code: Scatter and gather
+    variant: parallel
     view: query
     nodes: [root, leaf-4]
     claims:
@@ -173,6 +175,7 @@ lesson:
     question: Each of four leaves holds the whole index. One dies. How many queries fail?
     answered_by: A dead leaf
   - show: A dead leaf
+    variant: parallel
     view: lookups
     nodes: [root, leaf-2]
     claims:
@@ -187,7 +190,7 @@ lesson:
     fixes: A slow leaf
     experiment: straggler
     conclusion: The root asks a second leaf if the first one is late, so a query no longer waits for the slow leaf.
-    code: Retries and hedged requests
+    code: Scatter, hedge and gather
     view: query
     nodes: [root, leaf-4]
     moment:
@@ -200,8 +203,9 @@ exercises:
   - id: four-words
     title: How long four words take
     points: 2
+    variant: parallel
     text: |
-      A leaf needs 20 ms to look up a word, so a single leaf would need 80 ms for a query with four words. Here, each word is looked up on a different
+      A leaf needs 20 ms to look up a word, so a single leaf needs 80 ms for a query with four words. Now each word is looked up on a different
       leaf, in parallel, and the root combines the results (*scatter/gather*). Each of the root's two rounds of requests adds a few milliseconds.
 
       What is the median latency of a query, in milliseconds?
@@ -239,6 +243,7 @@ exercises:
 
   - id: slowest
     title: Three fast leaves and a slow one
+    variant: parallel
     text: |
       Every query needs one lookup from each of four leaves, in parallel. One leaf becomes a *straggler*, much slower than the rest: it takes 320 ms
       instead of 20 ms. What happens to the median query latency?
@@ -255,6 +260,7 @@ exercises:
 
   - id: dead-leaf
     title: A leaf dies
+    variant: parallel
     text: |
       Each of the four leaves holds the whole index, and the root retries a failed lookup. `leaf-2` dies. What fraction of queries fail in the next
       ten seconds?
@@ -274,52 +280,46 @@ exercises:
     points: 3
     needs: [slowest]
     text: |
-      The other leaves hold the same data as a slow one. So if a lookup takes much longer than usual, the root could ask a second leaf instead of
-      waiting. That second request is a *hedged request*.
+      Now write that root yourself, and make it cope with a slow leaf. Make a copy of the lab (`ddsctl lab init doc-search ./my-doc-search`),
+      change `fetch` in `root.py`, and apply the change (`ddsctl lab apply ./my-doc-search`). The top of the file lists the calls that you need.
 
-      Make a copy of the lab (`ddsctl lab init doc-search ./my-doc-search`), set `hedge` in its `root.yaml`, and apply the change
-      (`ddsctl lab apply ./my-doc-search`). `after` is how long the root waits before it hedges. `budget` is the largest fraction of lookups that may
-      be hedged: what fraction goes to `leaf-4`? The check delays the connection to `leaf-4` by 300 ms, and the `deadline` must stay long enough for
-      that.
+      1. **Scatter.** Start all lookups before you wait for any, and spread them evenly over the leaves. There may be more words than leaves.
+      2. **Set a *deadline*.** After 1 s, return the lists that have arrived, and leave out the other words. The root marks that result as partial.
+      3. **Hedge.** If a lookup is not done after 60 ms, call its `hedge()`. That sends a *hedged request*: the same lookup to a second leaf.
+
+      Each part has its own check, so you can do one at a time.
     edit:
-      files: [root.yaml]
-      settings: [hedge, deadline]
+      files: [root.py]
       all: true
       checks:
-        - text: lookups that are on time are sent only once
-          command:
-            node: root
-            run: &query [/ddsctl, node, fetch, --print, "header:X-Hedged", "http://127.0.0.1:8080/search?q=light+darkness+day+night"]
-            number: {max: 0}
-          within: 2s
-        - text: the root sends late lookups to a second leaf
+        - text: the root looks up all words at once, on different leaves
+          command: {node: root, run: [python3, /app/checks.py, parallel], timeout: 45s}
+        - text: after 1 s, it returns the lists that have arrived
+          command: {node: root, run: [python3, /app/checks.py, deadline], timeout: 45s}
+        - text: it hedges late lookups, and no others
+          command: {node: root, run: [python3, /app/checks.py, hedging], timeout: 45s}
+        - text: while leaf-4 is 300 ms late, nine out of ten queries take less than 300 ms
           steps:
-            - &late {inject: [delay, "root->leaf-4", --delay, 300ms]}
-            - run: {node: root, run: *query}
-          command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^search_hedges_total (\S+)$', number: {min: 1}}
-        # A cancelled lookup closes its connection, and a new one suffers the delay twice. So the readers pause.
-        - text: the root does not give up on a late lookup
-          steps:
-            - traffic: {workload: readers, rate: 0}
-            - *late
-          within: 4s
-          command:
-            node: root
-            run: [/ddsctl, node, fetch, --print, "header:X-Answer", "http://127.0.0.1:8080/search?q=light+darkness+day+night&hedge=off"]
-            match: ^complete
-        - text: nine out of ten queries take less than 300 ms
-          steps:
-            - *late
+            - inject: [delay, "root->leaf-4", --delay, 300ms]
             - wait: 1s
           expect: p90{workload=readers} < 300ms
           window: 4s
-          weight: 2
-        # Measuring this would take as long as all other checks together.
-        - text: on a day when every leaf is late, the root does not nearly double their work
-          file: {path: root.yaml, match: '^[^#]*\bbudget[^\w.]+(1(\.0*)?([^\w.]|$)|0?\.[89])', absent: true}
     hints:
-      - text: Most lookups take 21 ms. After how many milliseconds would you call one late?
-      - text: One lookup in four goes to `leaf-4`. A budget of 0.1 allows one extra request per ten lookups, so the root would still wait for more than half of the late ones. And a single late lookup out of four delays the whole query.
-        cost: 1
-      - text: "`hedge: {after: 60ms, budget: 0.5}`"
+      - text: "`look_up` returns at once, and only `result` waits. So collect the lookups in one loop, and their results in a second one. Word number `i` can go to `leaves[i % len(leaves)]`."
+      - text: "Between the two loops, `wait(lookups, 1)` waits for all lookups together. After that, take only the results of those that are `done()`. To hedge, wait twice: first for 0.06 s, and then for the rest of the second."
+      - text: |
+          Make this the body of `fetch`:
+
+          ```python
+          lookups = []
+          for i, word in enumerate(words):
+              lookups.append(leaves[i % len(leaves)].look_up(word))
+          wait(lookups, 0.06)
+          for lookup in lookups:
+              if not lookup.done():
+                  lookup.hedge()
+          wait(lookups, 0.94)
+          done = [lookup for lookup in lookups if lookup.done()]
+          return {lookup.word: lookup.result() for lookup in done}
+          ```
         cost: 2

@@ -28,6 +28,7 @@ var (
 	bulkheadTask = programTask{"optional-dependency", "bulkhead"}
 	deadlineTask = programTask{"deadlines", "pass-on"}
 	loginTask    = programTask{"faas-2fa", "once"}
+	scatterTask  = programTask{"doc-search", "hedge"}
 )
 
 func TestTheModelSolutionOfEveryProgramPasses(t *testing.T) {
@@ -42,7 +43,7 @@ func TestTheVariantOfAProgramHasTheSolutionOfItsTask(t *testing.T) {
 	for task, variant := range map[programTask]string{
 		counterTask: "compare", fencingTask: "fencing", scalerTask: "little", mailerTask: "careful",
 		{"signup-flow", "in-order"}: "careful", budgetTask: "budget", backoffTask: "gentle", bulkheadTask: "bulkhead",
-		deadlineTask: "deadline", loginTask: "careful", invalidationTask: "invalidate",
+		deadlineTask: "deadline", loginTask: "careful", invalidationTask: "invalidate", scatterTask: "hedged",
 	} {
 		lab, ex := task.open(t)
 		text, err := lab.File(lab.Format.Variants[variant].Files[programsOf(ex)[0]])

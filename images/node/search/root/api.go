@@ -53,11 +53,10 @@ type asked struct {
 	limit  int
 	leaves int
 	hedge  time.Duration
-	ask    string
 }
 
 func (r *Root) parse(q url.Values) (asked, error) {
-	a := asked{hedge: r.config.Hedge.After, ask: r.config.Ask}
+	a := asked{hedge: r.config.Hedge.After}
 	var err error
 	if a.words, err = index.Question(q.Get("q")); err != nil {
 		return a, err
@@ -78,12 +77,6 @@ func (r *Root) parse(q url.Values) (asked, error) {
 	} else if text != "" {
 		if a.hedge, err = time.ParseDuration(text); err != nil || a.hedge < 0 || a.hedge > maxTime {
 			return a, fmt.Errorf("hedge must be off or a duration such as 50ms, not %q", text)
-		}
-	}
-	if text := q.Get("ask"); text != "" {
-		a.ask = text
-		if text != AskWords && text != AskQuestion {
-			return a, fmt.Errorf("ask must be %s or %s, not %q", AskWords, AskQuestion, text)
 		}
 	}
 	return a, nil
@@ -110,12 +103,9 @@ func (r *Root) search(w http.ResponseWriter, req *http.Request) {
 	defer cancel()
 	q := &question{root: r, tree: t, hedge: a.hedge, trace: newTrace()}
 	var answer Answer
-	switch {
-	case r.config.Distribution == Documents:
+	if r.config.Distribution == Documents {
 		answer, err = q.byDocument(ctx, a.words, of, a.limit)
-	case r.config.Distribution == Copies && a.ask == AskQuestion:
-		answer, err = q.whole(ctx, a.words, a.limit)
-	default:
+	} else {
 		answer, err = q.byWord(ctx, a.words, a.limit)
 	}
 	r.metrics.seconds.Observe(time.Since(begin).Seconds())

@@ -15,9 +15,6 @@ type Distribution string
 
 // The distributions.
 const (
-	// Copies: each leaf holds everything. Each word of a query is looked up at a different leaf, and the root
-	// intersects the lists.
-	Copies Distribution = "copies"
 	// Documents: each leaf holds some of the documents with all their words. Every leaf receives the whole query.
 	Documents Distribution = "documents"
 	// Words: each leaf holds some of the words with all documents that contain them. Only the leaves that hold the
@@ -25,12 +22,10 @@ const (
 	Words Distribution = "words"
 )
 
-// The values of Config.Partial and Config.Ask.
+// The values of Config.Partial.
 const (
-	PartialServe  = "serve"    // return the available results, and mark them as partial
-	PartialRefuse = "refuse"   // return an error instead of partial results
-	AskWords      = "words"    // each word at a different leaf
-	AskQuestion   = "question" // the whole query at one leaf
+	PartialServe  = "serve"  // return the available results, and mark them as partial
+	PartialRefuse = "refuse" // return an error instead of partial results
 )
 
 // Config configures a root: its leaves, and how it queries them.
@@ -44,8 +39,6 @@ type Config struct {
 	Copies int `yaml:"copies"`
 	// Divisions are the numbers of leaves that a query can select with ?leaves=5, in addition to all leaves.
 	Divisions []int `yaml:"divisions"`
-	// Ask is words or question: how to query leaves that all hold everything. Default: words.
-	Ask string `yaml:"ask"`
 	// Deadline is the time limit for the leaves. Default: 1s.
 	Deadline time.Duration `yaml:"deadline"`
 	// Partial is serve or refuse: what to do with a query if not all leaves have responded in time. Default: serve.
@@ -93,7 +86,6 @@ func fill[T comparable](field *T, value T) {
 func (c Config) withDefaults() (Config, error) {
 	fill(&c.Distribution, Documents)
 	fill(&c.Copies, 1)
-	fill(&c.Ask, AskWords)
 	fill(&c.Deadline, time.Second)
 	fill(&c.Partial, PartialServe)
 	fill(&c.Hedge.Budget, 0.1)
@@ -109,9 +101,8 @@ func (c Config) withDefaults() (Config, error) {
 		key, value string
 		known      []string
 	}{
-		{"distribution", string(c.Distribution), []string{string(Copies), string(Documents), string(Words)}},
+		{"distribution", string(c.Distribution), []string{string(Documents), string(Words)}},
 		{"partial", c.Partial, []string{PartialServe, PartialRefuse}},
-		{"ask", c.Ask, []string{AskWords, AskQuestion}},
 	} {
 		if !slices.Contains(word.known, word.value) {
 			return c, fmt.Errorf("%s: it must be one of %v, not %q", word.key, word.known, word.value)

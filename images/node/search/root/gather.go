@@ -102,19 +102,6 @@ func (q *question) searchShard(ctx context.Context, shard index.Shard, words []s
 	return found, err
 }
 
-// whole sends the whole query to one leaf; each leaf holds everything.
-func (q *question) whole(ctx context.Context, words []string, limit int) (Answer, error) {
-	a := Answer{Words: words}
-	body, _, err := q.ask(ctx, q.root.turn(q.tree.branches, 0), searchPath(words, index.Whole, limit))
-	if err == nil {
-		err = json.Unmarshal(body, &a.Found)
-	}
-	if err != nil {
-		return Answer{}, fmt.Errorf("%w: %w", ErrNothing, err)
-	}
-	return a, nil
-}
-
 func searchPath(words []string, part index.Shard, limit int) string {
 	text := words[0]
 	for _, w := range words[1:] {
@@ -125,8 +112,7 @@ func searchPath(words []string, part index.Shard, limit int) string {
 
 // byWord looks up each word at a leaf that holds it, intersects the lists, and fetches the texts of the best matches.
 func (q *question) byWord(ctx context.Context, words []string, limit int) (Answer, error) {
-	turn := q.root.next()
-	fetchPostings := func(i int) (index.Postings, error) { return q.lookUp(ctx, words[i], turn+i) }
+	fetchPostings := func(i int) (index.Postings, error) { return q.lookUp(ctx, words[i]) }
 
 	lists, errs := scatter(len(words), fetchPostings) // one list for each word
 	if len(lists) == 0 {
@@ -143,55 +129,43 @@ func (q *question) byWord(ctx context.Context, words []string, limit int) (Answe
 		}
 	}
 	a := Answer{Words: words, Found: index.Found{Total: len(matches)}}
-	a.Hits = q.texts(ctx, best, turn+len(words), &lost)
+	a.Hits = q.texts(ctx, best, &lost)
 	a.Missing = lost.parts
 	return a, nil
 }
 
 // lookUp fetches a word's postings list from a leaf that holds it.
-func (q *question) lookUp(ctx context.Context, word string, turn int) (index.Postings, error) {
-	body, leaf, err := q.ask(ctx, q.holdersOfWord(word, turn), "/postings?"+url.Values{"word": {word}}.Encode())
+func (q *question) lookUp(ctx context.Context, word string) (index.Postings, error) {
 	shards := len(q.tree.branches)
-	q.supplied(index.Shard{Number: index.ShardOfWord(word, shards), Of: shards}, leaf)
+	shard := index.Shard{Number: index.ShardOfWord(word, shards), Of: shards}
+
+	body, leaf, err := q.ask(ctx, q.tree.holders(shard.Number), "/postings?"+url.Values{"word": {word}}.Encode())
+	q.supplied(shard, leaf)
 	if err != nil {
 		return nil, err
 	}
 	return index.Decode(body)
 }
 
-func (q *question) holdersOfWord(w string, turn int) []*branch {
-	if q.tree.config.Distribution == Copies {
-		return q.root.rotated(q.tree.branches, turn)
-	}
-	return q.tree.holders(index.ShardOfWord(w, len(q.tree.branches)))
-}
-
 // texts fetches the texts of documents from the leaves that hold them. This second round is not needed if the corpus is
 // divided by document.
-func (q *question) texts(ctx context.Context, best index.Postings, turn int, lost *missing) []index.Hit {
+func (q *question) texts(ctx context.Context, best index.Postings, lost *missing) []index.Hit {
 	hits := make([]index.Hit, len(best))
 	groups := map[int][]int{} // positions in best, by the part that holds the documents
 	for i, p := range best {
 		hits[i] = index.Hit{Document: index.Document{Number: p.Document}, Score: p.Count}
-		part := 0
-		if q.tree.config.Distribution == Words {
-			part = index.ShardOfDocument(p.Document, int(q.root.corpus.Load()), len(q.tree.branches))
-		}
+		part := index.ShardOfDocument(p.Document, int(q.root.corpus.Load()), len(q.tree.branches))
 		groups[part] = append(groups[part], i)
 	}
 	var wait sync.WaitGroup
 	for part, places := range groups {
 		wait.Go(func() {
-			from := q.tree.holders(part)
-			if q.tree.config.Distribution == Copies {
-				from = q.root.rotated(q.tree.branches, turn)
-			}
 			numbers := url.Values{}
 			for _, i := range places {
 				numbers.Add("number", strconv.FormatUint(uint64(best[i].Document), 10))
 			}
 			var documents []index.Document
-			body, _, err := q.ask(ctx, from, "/documents?"+numbers.Encode())
+			body, _, err := q.ask(ctx, q.tree.holders(part), "/documents?"+numbers.Encode())
 			if err == nil {
 				err = json.Unmarshal(body, &documents)
 			}
@@ -209,23 +183,4 @@ func (q *question) texts(ctx context.Context, best index.Postings, turn int, los
 	}
 	wait.Wait()
 	return hits
-}
-
-// next returns a number that increases with each query, so that the leaves take turns.
-func (r *Root) next() int { return int(r.turns.Add(1)) }
-
-func (r *Root) turn(all []*branch, more int) []*branch { return r.rotated(all, r.next()+more) }
-
-// rotated returns the leaves, starting with a different one each time, limited to the maximum number of attempts.
-func (r *Root) rotated(all []*branch, turn int) []*branch {
-	const tries = 3
-	some := r.usable(all)
-	if len(some) == 0 {
-		return nil
-	}
-	out := make([]*branch, 0, tries)
-	for k := range min(tries, len(some)) {
-		out = append(out, some[(turn+k)%len(some)])
-	}
-	return out
 }

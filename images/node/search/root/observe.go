@@ -52,7 +52,7 @@ func (o origins) responded(of string, begin time.Time) {
 // supplied counts a part of the index that the query needed. leaf is nil if none has responded.
 func (q *question) supplied(part index.Shard, leaf *branch) {
 	// A single name resolves to addresses that come and go, so the values of the label would have no limit.
-	if len(q.tree.config.Leaves) == 1 || q.tree.config.Distribution == Copies {
+	if len(q.tree.config.Leaves) == 1 {
 		return
 	}
 	name := "none"

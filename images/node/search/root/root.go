@@ -43,7 +43,6 @@ type Root struct {
 
 	tree   atomic.Pointer[tree] // nil until the leaves have been found
 	corpus atomic.Int64         // total number of documents
-	turns  atomic.Uint32
 	load   *load
 	asks   sync.WaitGroup // active requests to leaves
 

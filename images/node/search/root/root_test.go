@@ -144,7 +144,6 @@ func TestEveryDistributionFindsWhatOneIndexFinds(t *testing.T) {
 		config Config
 		more   []string // for each query
 	}{
-		{Config{Distribution: Copies}, []string{"", "&ask=question"}},
 		{Config{Distribution: Documents, Copies: 2, Divisions: []int{1, 2, 3}}, []string{"", "&leaves=1", "&leaves=2&hedge=1ms", "&leaves=3", "&leaves=5"}},
 		{Config{Distribution: Words}, []string{""}},
 		{Config{Distribution: Words, Copies: 2}, []string{"&hedge=off"}},
@@ -221,7 +220,7 @@ func TestADeadLeafTakesItsWordsWithItAndNoOthers(t *testing.T) {
 }
 
 func TestACopyElsewhereStepsIn(t *testing.T) {
-	for _, config := range []Config{{Distribution: Documents, Copies: 2}, {Distribution: Words, Copies: 2}, {Distribution: Copies}} {
+	for _, config := range []Config{{Distribution: Documents, Copies: 2}, {Distribution: Words, Copies: 2}} {
 		g := plant(t, 4, nil)
 		config.Leaves, config.Deadline = g.addresses(), time.Minute
 		base, _ := serve(t, Options{Config: config})
@@ -344,7 +343,7 @@ func TestLeavesOfOneNameComeAndGoAndNoQuestionFails(t *testing.T) {
 func TestQuestionsThatMakeNoSenseAreRefused(t *testing.T) {
 	g := plant(t, 2, nil)
 	base, _ := serve(t, Options{Config: Config{Leaves: g.addresses(), Distribution: Documents}})
-	for _, query := range []string{"", "q=", "q=a&limit=x", "q=a&leaves=0", "q=a&leaves=7", "q=a&hedge=soon", "q=a&ask=somebody"} {
+	for _, query := range []string{"", "q=", "q=a&limit=x", "q=a&leaves=0", "q=a&leaves=7", "q=a&hedge=soon"} {
 		code, _, _ := get(t, base+"/search?"+query)
 		require.Equal(t, 400, code, query)
 	}

@@ -116,9 +116,6 @@ func (t *tree) holders(number int) []*branch {
 
 // holding returns what the leaf at that position holds.
 func (t *tree) holding(place int) index.Holding {
-	if t.config.Distribution == Copies {
-		return index.Holding{Documents: []index.Shard{index.Whole}}
-	}
 	var h index.Holding
 	for _, of := range t.divisions {
 		for number := range of {
