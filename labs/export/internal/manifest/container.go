@@ -30,7 +30,8 @@ func (w *writer) container(p *pod, name string) {
 	}
 	for name, value := range s.Environment {
 		if value != nil && !utf8.ValidString(*value) {
-			w.note("%s: the value of %s is not UTF-8, which Kubernetes requires: its other bytes are replaced", s.Name, name)
+			w.noteOn(s.Name, "the value of %s is not UTF-8, which Kubernetes requires: its other bytes are replaced",
+				name)
 		}
 	}
 	w.mounts(p, &c, s)
@@ -57,7 +58,7 @@ func (w *writer) noteUnmapped(s types.ServiceConfig) {
 		{s.Restart == types.RestartPolicyNo && !w.services[s.Name].Ends, "restart \"no\": Kubernetes always restarts the containers of a Deployment"},
 	} {
 		if word.is {
-			w.note("%s: %s", s.Name, word.text)
+			w.noteOn(s.Name, "%s", word.text)
 		}
 	}
 }

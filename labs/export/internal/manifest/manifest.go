@@ -45,7 +45,7 @@ func Of(lab *labs.Lab) (Result, error) {
 	}
 	w := &writer{lab: lab, links: lab.Links(), services: map[string]plan.Service{}, of: map[string]*pod{}, ports: map[string][]port{},
 		users: map[string][]string{}, owners: map[scopedName]string{}, configs: map[string]bool{}, claims: map[string]bool{}}
-	w.lost = kube.LossesOf(lab.Project)
+	w.lost, w.serviceNotes = kube.LossesOf(lab.Project), map[string][]string{}
 	for _, s := range desired.Services {
 		w.services[s.Name] = s
 	}
@@ -63,6 +63,7 @@ func Of(lab *labs.Lab) (Result, error) {
 	}
 	w.containerNames()
 	w.general()
+	w.steps = append(w.steps, w.portStepLines()...)
 	w.imageSteps()
 
 	text, err := w.text()
@@ -90,14 +91,12 @@ type writer struct {
 	configs  map[string]bool // already written, as "configs/NAME"
 	claims   map[string]bool
 	entries  []entry
-	notes    []string
 	lost     kube.Losses
 	steps    []string
-}
 
-// note adds a note about a difference that weakens no restriction.
-func (w *writer) note(format string, args ...any) {
-	w.notes = append(w.notes, fmt.Sprintf(format, args...))
+	notes        []string
+	serviceNotes map[string][]string // the services, by the text of a note
+	portSteps    []portStep
 }
 
 func (w *writer) add(kind, name string, object any) {
@@ -134,9 +133,7 @@ func (w *writer) imageSteps() {
 		}
 	}
 
-	list := func(images []string) string {
-		return strings.Join(slices.Compact(slices.Sorted(slices.Values(images))), ", ")
-	}
+	list := func(images []string) string { return strings.Join(distinct(images), ", ") }
 	if len(own) > 0 {
 		w.step("ddsctl's images are never pulled, so Pods report ErrImageNeverPull until you run "+
 			"`ddsctl image load LAB`: %s", list(own))
@@ -146,21 +143,15 @@ func (w *writer) imageSteps() {
 	}
 }
 
-// step adds something that the user has to do.
-func (w *writer) step(format string, args ...any) {
-	w.steps = append(w.steps, fmt.Sprintf(format, args...))
-}
-
 func (w *writer) text() ([]byte, error) {
 	slices.SortStableFunc(w.entries, func(a, b entry) int {
 		return cmp.Or(cmp.Compare(slices.Index(kinds, a.kind), slices.Index(kinds, b.kind)), cmp.Compare(a.name, b.name))
 	})
 	var out bytes.Buffer
 	out.WriteString(yamltext.Comment(w.lab.Title + ", exported with `ddsctl lab export --format kubernetes`."))
-	slices.Sort(w.notes)
 	out.WriteString(yamltext.List("To use it:", w.steps))
 	out.WriteString(yamltext.List("Restrictions that do not hold in Kubernetes:", w.lost.Lines()))
-	out.WriteString(yamltext.List("Differences from Compose:", slices.Compact(w.notes)))
+	out.WriteString(yamltext.List("Differences from Compose:", w.noteLines()))
 	for _, e := range w.entries {
 		text, err := encode(e.object)
 		if err != nil {
@@ -172,7 +163,10 @@ func (w *writer) text() ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// encode writes an object with its keys in alphabetical order.
+// leadingKeys come first in each mapping, as they do in a manifest that is written by hand.
+var leadingKeys = []string{"apiVersion", "kind", "metadata", "name", "image"}
+
+// encode writes an object. The keys that follow the leadingKeys are in alphabetical order.
 func encode(object any) ([]byte, error) {
 	text, err := json.Marshal(object)
 	if err != nil {
@@ -184,7 +178,7 @@ func encode(object any) ([]byte, error) {
 	if err := decoder.Decode(&fields); err != nil {
 		return nil, err
 	}
-	return yamltext.Marshal(whole(fields), nil)
+	return yamltext.Marshal(whole(fields), nil, leadingKeys...)
 }
 
 // whole converts strings to numbers, which are all integers.

@@ -68,10 +68,43 @@ func TestEveryLabOfTheCatalogueIsValidAndKeepsItsRestrictions(t *testing.T) {
 				require.NoError(t, err)
 				require.Equal(t, string(text), string(again))
 				valid(t, text, lab)
+				readsLikeAManifest(t, text)
 				keepsRestrictions(t, lab)
 			})
 		}
 	}
+}
+
+// readsLikeAManifest checks that each object begins with its kind and its name, and that no note is repeated for
+// another service.
+func readsLikeAManifest(t *testing.T, text []byte) {
+	t.Helper()
+	for _, document := range documents(text) {
+		require.Regexp(t, `^apiVersion: \S+\nkind: \w+\nmetadata:\n  name: `, document)
+	}
+
+	head, _, _ := strings.Cut(string(text), "\n---\n")
+	seen := map[string]bool{}
+	for line := range strings.SplitSeq(head, "\n") {
+		if services, note, ok := strings.Cut(strings.TrimPrefix(line, "# - "), ": "); ok {
+			note = strings.ReplaceAll(note, "service/"+services, "service/NAME")
+			isAboutVolume := strings.HasPrefix(services, "the volume ")
+			require.False(t, seen[note] && !isAboutVolume, "repeated: %s", line)
+			seen[note] = true
+		}
+	}
+}
+
+func TestServicesWithTheSameNoteShareALine(t *testing.T) {
+	text := exported(t, open(t, map[string]any{"compose.yaml": object{"name": "shop", "services": object{
+		"a": object{"image": "web", "init": true, "ports": []string{"127.0.0.1:8001:80"}},
+		"b": object{"image": "web", "init": true, "ports": []string{"127.0.0.1:8002:80"}},
+		"c": object{"image": "web", "ports": []string{"127.0.0.1:8003:90"}},
+	}}})).text
+
+	require.Contains(t, text, "# - a, b: init: no process reaps zombies")
+	require.Contains(t, text, "# - a, b: port 80 stays private; reach it with `kubectl port-forward service/NAME :80`")
+	require.Contains(t, text, "# - c: port 90 stays private; reach it with `kubectl port-forward service/c :90`")
 }
 
 // valid checks a text like an API server, and also finds some errors that a cluster would only report later.

@@ -102,7 +102,7 @@ func (w *writer) aliases(service string) []string {
 		}
 		for _, alias := range s.Networks[network].Aliases {
 			if kube.Label(alias) != alias {
-				w.note("%s: the alias %s is not a valid name for a Service", service, alias)
+				w.noteOn(service, "the alias %s is not a valid name for a Service", alias)
 				continue
 			}
 			names = append(names, alias)
@@ -119,8 +119,8 @@ func (w *writer) hostNames(service string) []string {
 		name := w.name(serviceScope, service, wanted)
 		switch plain := kube.Label(wanted); {
 		case name != plain:
-			w.note("%s: its name %s becomes %s, because the service %s has the name %s in Kubernetes; update references to it",
-				service, wanted, name, w.owners[scopedName{serviceScope, plain}], plain)
+			w.noteOn(service, "its name %s becomes %s, because the service %s has the name %s in Kubernetes; "+
+				"update references to it", wanted, name, w.owners[scopedName{serviceScope, plain}], plain)
 		case name != wanted && wanted == service && w.of[service].services[0] == service:
 			w.note("%s is renamed to %s, because Kubernetes allows only lower-case letters, digits and hyphens; update references to it", service, name)
 		}

@@ -99,20 +99,25 @@ func (w *writer) shared(p *pod) {
 		for _, share := range w.services[name].Shares {
 			switch share.Namespace {
 			case plan.ShareNetwork:
-				w.note("%s: because of network_mode service:%s, it is a container in the Pod %s", name, share.Service, p.name)
+				w.noteOn(name, "because of network_mode service:%s, it is a container in the Pod %s",
+					share.Service, p.name)
 			case plan.SharePID:
 				yes := true
 				p.spec.ShareProcessNamespace = &yes
-				w.note("%s: because of pid service:%s, it is a container in the Pod %s, whose containers see each other's processes", name, share.Service, p.name)
+				w.noteOn(name, "because of pid service:%s, it is a container in the Pod %s, "+
+					"whose containers see each other's processes", share.Service, p.name)
 			case plan.ShareIPC:
-				w.note("%s: because of ipc service:%s, it is a container in the Pod %s", name, share.Service, p.name)
+				w.noteOn(name, "because of ipc service:%s, it is a container in the Pod %s", share.Service, p.name)
 			}
 		}
 		if w.lab.Project.Services[name].NetworkMode == "" {
-			w.note("%s: all containers in the Pod %s share a network, so no two of them can listen on the same port", name, p.name)
+			w.noteOn(name,
+				"all containers in the Pod %s share a network, so no two of them can listen on the same port",
+				p.name)
 		}
 		if own, first := w.services[name].Scale, w.services[p.services[0]].Scale; own != first {
-			w.note("%s: scale is %d in Compose, but the Pod %s determines the number of containers: %d", name, own, p.name, first)
+			w.noteOn(name, "scale is %d in Compose, but the Pod %s determines the number of containers: %d",
+				own, p.name, first)
 		}
 	}
 }
@@ -132,7 +137,7 @@ func (w *writer) containerNames() {
 				if p := w.of[service]; len(p.claims) > 0 {
 					became = p.setName() + "-0." + p.name + ", ... in Kubernetes"
 				}
-				w.note("%s: refers to the containers %s1, ... by name: %s", name, word[:end+1], became)
+				w.noteOn(name, "refers to the containers %s1, ... by name: %s", word[:end+1], became)
 			}
 		}
 	}
@@ -194,7 +199,7 @@ func (w *writer) podSecurity(p *pod, s types.ServiceConfig) {
 		if id, ok := kube.Number(group); ok {
 			context.SupplementalGroups = append(context.SupplementalGroups, id)
 		} else {
-			w.note("%s: group_add %s is a name, but Kubernetes needs a number", s.Name, group)
+			w.noteOn(s.Name, "group_add %s is a name, but Kubernetes needs a number", group)
 		}
 	}
 	if len(context.Sysctls) > 0 || len(context.SupplementalGroups) > 0 {
@@ -210,7 +215,7 @@ func (w *writer) podNames(p *pod, s types.ServiceConfig) {
 	for _, host := range slices.Sorted(mapsKeys(s.ExtraHosts)) {
 		for _, address := range s.ExtraHosts[host] {
 			if address == "host-gateway" {
-				w.note("%s: extra_hosts %s: a cluster has no such host", s.Name, host)
+				w.noteOn(s.Name, "extra_hosts %s: a cluster has no such host", host)
 				continue
 			}
 			p.spec.HostAliases = append(p.spec.HostAliases, kube.HostAlias{IP: address, Hostnames: []string{host}})

@@ -43,7 +43,7 @@ func (w *writer) probes(c *kube.Container, service string) {
 		c.StartupProbe.FailureThreshold = int32(ready.DefaultBound.Seconds())
 	}
 	if len(said) > 2 {
-		w.note("%s: has %d readiness conditions, but a container in Kubernetes supports only two", service, len(said))
+		w.noteOn(service, "has %d readiness conditions, but a container in Kubernetes supports only two", len(said))
 	}
 }
 
@@ -70,18 +70,18 @@ func (w *writer) probe(service string, probe ready.Probe) (*kube.Probe, bool) {
 			p.HTTPGet.HTTPHeaders = []kube.HTTPHeader{{Name: "Host", Value: probe.Host}}
 		}
 		if probe.Status != [2]int{} || probe.Pattern != "" {
-			w.note("%s: %s: any status from 200 to 399 counts as ready", service, probe)
+			w.noteOn(service, "%s: any status from 200 to 399 counts as ready", probe)
 		}
 	case ready.Command:
 		p.Exec = &kube.ExecAction{Command: kube.Literals(probe.Command)}
 		if probe.User != "" {
-			w.note("%s: %s: runs as the container's own user", service, probe)
+			w.noteOn(service, "%s: runs as the container's own user", probe)
 		}
 	case ready.Healthcheck:
-		w.note("%s: %s: Kubernetes does not use it; add a healthcheck to the service", service, probe)
+		w.noteOn(service, "%s: Kubernetes does not use it; add a healthcheck to the service", probe)
 		return nil, false
 	default:
-		w.note("%s: %s: Kubernetes cannot wait for a line in the log", service, probe)
+		w.noteOn(service, "%s: Kubernetes cannot wait for a line in the log", probe)
 		return nil, false
 	}
 	return p, true

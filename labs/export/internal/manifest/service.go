@@ -123,19 +123,19 @@ func (w *writer) publish(p *pod, open, hidden []kube.ServicePort) {
 	spec := kube.ServiceSpec{Type: kube.ServiceTypeClusterIP, Selector: w.labels(p.name), Ports: hidden}
 	if len(open) > 0 {
 		spec.Type, spec.Ports = kube.ServiceTypeNodePort, open
-		w.step("%s: its ports for all addresses are open on every machine; `kubectl get service %s` lists them",
-			p.services[0], name)
+		w.stepOn(name, "the ports for all addresses are open on every machine; `kubectl get service %s` lists them",
+			anyService)
 	}
 	w.add("Service", name, &kube.Service{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Service"},
 		ObjectMeta: w.meta(name), Spec: spec})
 
 	for _, x := range hidden {
 		if x.Protocol == "TCP" {
-			w.step("%[1]s: port %[2]d stays private; reach it with `kubectl port-forward service/%[3]s :%[2]d`",
-				p.services[0], x.Port, p.name)
+			w.stepOn(p.name, "port %d stays private; reach it with `kubectl port-forward service/%s :%[1]d`",
+				x.Port, anyService)
 		} else {
-			w.step("%s: port %d/%s stays private, and `kubectl port-forward` supports only TCP",
-				p.services[0], x.Port, x.Protocol)
+			w.stepOn(p.name, "port %d/%s stays private, and `kubectl port-forward` supports only TCP",
+				x.Port, x.Protocol)
 		}
 	}
 }

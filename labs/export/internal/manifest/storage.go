@@ -176,7 +176,7 @@ func (w *writer) checkClaims() error {
 func (w *writer) dropClaims(p *pod, spec *kube.PodSpec) {
 	for _, claim := range p.claims {
 		spec.Volumes = append(spec.Volumes, kube.Volume{Name: claim.Name, VolumeSource: kube.VolumeSource{EmptyDir: &kube.EmptyDirVolumeSource{}}})
-		w.note("%s: its data in the volume %s is deleted with it", p.services[0], claim.Name)
+		w.noteOn(p.services[0], "its data in the volume %s is deleted with it", claim.Name)
 	}
 }
 
@@ -199,14 +199,15 @@ func (w *writer) bind(p *pod, c *kube.Container, service string, i int, v types.
 			if info.Mode().Perm()&0o004 == 0 {
 				w.lost.Add(service, "the permissions of "+v.Target+": every user of the container can read the file")
 			}
-			w.note("%s: the file at %s is a read-only ConfigMap", service, v.Target)
+			w.noteOn(service, "the file at %s is a read-only ConfigMap", v.Target)
 			return
 		}
 	}
 	name := w.derived(volumeScope, "%s-bind-%d", c.Name, i)
 	p.add(kube.Volume{Name: name, VolumeSource: kube.VolumeSource{EmptyDir: &kube.EmptyDirVolumeSource{}}})
 	c.VolumeMounts = append(c.VolumeMounts, kube.VolumeMount{Name: name, MountPath: v.Target, ReadOnly: v.ReadOnly})
-	w.note("%s: the folder at %s is empty, because Compose mounts a folder of this machine there; put its files into the image", service, v.Target)
+	w.noteOn(service, "the folder at %s is empty, because Compose mounts a folder of this machine there; "+
+		"put its files into the image", v.Target)
 }
 
 // content returns the contents of a config or secret.
@@ -237,7 +238,7 @@ func (w *writer) file(p *pod, c *kube.Container, service, kind string, i int, re
 	}
 	content, ok := w.content(key, object)
 	if !ok {
-		w.note("%s: the %s %s is missing, because it could not be read", service, kind, ref.Source)
+		w.noteOn(service, "the %s %s is missing, because it could not be read", kind, ref.Source)
 		return
 	}
 	name := w.declared(in, ref.Source)

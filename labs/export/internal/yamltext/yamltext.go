@@ -4,17 +4,19 @@ package yamltext
 import (
 	"bytes"
 	"errors"
+	"slices"
 	"strings"
 	"unicode"
 
 	"go.yaml.in/yaml/v4"
 )
 
-// Marshal returns a value as a YAML document. If escape is not nil, it replaces each string that is not a key.
+// Marshal returns a value as a YAML document. If escape is not nil, it replaces each string that is not a key. In each
+// mapping, the leading keys come first, in the given order.
 //
 // The encoder writes text with several lines as a literal block, which changes text that starts with white space. In
 // flow style it uses quotes instead. So Marshal takes the document's tree from that style, and chooses the blocks itself.
-func Marshal(value any, escape func(string) string) ([]byte, error) {
+func Marshal(value any, escape func(string) string, leading ...string) ([]byte, error) {
 	flow, err := yaml.Marshal(struct {
 		Value any `yaml:"value,flow"`
 	}{value})
@@ -27,6 +29,7 @@ func Marshal(value any, escape func(string) string) ([]byte, error) {
 	}
 	tree := document.Content[0].Content[1]
 	restyle(tree, escape)
+	reorder(tree, leading)
 	var out bytes.Buffer
 	encoder := yaml.NewEncoder(&out)
 	encoder.SetIndent(2)
@@ -58,6 +61,25 @@ func restyle(node *yaml.Node, escape func(string) string) {
 	case strings.Contains(text, "\n") && !strings.ContainsAny(text[:1], " \t\n"):
 		node.Style = yaml.LiteralStyle
 	}
+}
+
+// reorder moves the leading keys of all mappings in a tree to the front.
+func reorder(node *yaml.Node, leading []string) {
+	for _, inner := range node.Content {
+		reorder(inner, leading)
+	}
+	if node.Kind != yaml.MappingNode {
+		return
+	}
+
+	rank := func(pair []*yaml.Node) int {
+		if at := slices.Index(leading, pair[0].Value); at >= 0 {
+			return at
+		}
+		return len(leading)
+	}
+	byRank := func(a, b []*yaml.Node) int { return rank(a) - rank(b) }
+	node.Content = slices.Concat(slices.SortedStableFunc(slices.Chunk(node.Content, 2), byRank)...)
 }
 
 // Comment returns a text as a comment of one line. YAML does not allow control characters even there.

@@ -2,7 +2,7 @@
 #
 # To use it:
 # - use a cluster whose network plugin enforces NetworkPolicies; otherwise, every Pod can reach the lab
-# - web: its ports for all addresses are open on every machine; `kubectl get service web-published` lists them
+# - web-published: the ports for all addresses are open on every machine; `kubectl get service web-published` lists them
 # - web: port 9000/UDP stays private, and `kubectl port-forward` supports only TCP
 # - load these images into the cluster yourself: shop-log_keeper
 #
@@ -32,45 +32,45 @@
 # - web: the folder at /assets is empty, because Compose mounts a folder of this machine there; put its files into the image
 ---
 apiVersion: v1
-data:
-  content: |
-    listen 80;
 kind: ConfigMap
 metadata:
+  name: web-conf
   labels:
     app.kubernetes.io/name: web-conf
     app.kubernetes.io/part-of: shop
-  name: web-conf
+data:
+  content: |
+    listen 80;
 ---
 apiVersion: v1
-data:
-  motd.txt: |
-    welcome
 kind: ConfigMap
 metadata:
+  name: web-file-0
   labels:
     app.kubernetes.io/name: web-file-0
     app.kubernetes.io/part-of: shop
-  name: web-file-0
+data:
+  motd.txt: |
+    welcome
 ---
 apiVersion: v1
-data:
-  content: YSB0b2tlbgo=
 kind: Secret
 metadata:
+  name: token
   labels:
     app.kubernetes.io/name: token
     app.kubernetes.io/part-of: shop
-  name: token
+data:
+  content: YSB0b2tlbgo=
 type: Opaque
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
+  name: shared
   labels:
     app.kubernetes.io/name: shared
     app.kubernetes.io/part-of: shop
-  name: shared
 spec:
   accessModes:
     - ReadWriteMany
@@ -81,10 +81,10 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  name: cache
   labels:
     app.kubernetes.io/name: cache
     app.kubernetes.io/part-of: shop
-  name: cache
 spec:
   clusterIP: None
   ports:
@@ -100,10 +100,10 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  labels:
-    app.kubernetes.io/name: log-keeper
-    app.kubernetes.io/part-of: shop
   name: log-keeper
+  labels:
+    app.kubernetes.io/name: log-keeper
+    app.kubernetes.io/part-of: shop
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -114,10 +114,10 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  name: migrate
   labels:
     app.kubernetes.io/name: migrate
     app.kubernetes.io/part-of: shop
-  name: migrate
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -128,10 +128,10 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  name: probe
   labels:
     app.kubernetes.io/name: probe
     app.kubernetes.io/part-of: shop
-  name: probe
 spec:
   clusterIP: None
   ports:
@@ -151,10 +151,10 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  name: store
   labels:
     app.kubernetes.io/name: store
     app.kubernetes.io/part-of: shop
-  name: store
 spec:
   clusterIP: None
   ports:
@@ -170,10 +170,10 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  name: web
   labels:
     app.kubernetes.io/name: web
     app.kubernetes.io/part-of: shop
-  name: web
 spec:
   clusterIP: None
   ports:
@@ -193,10 +193,10 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  name: web-published
   labels:
     app.kubernetes.io/name: web-published
     app.kubernetes.io/part-of: shop
-  name: web-published
 spec:
   ports:
     - name: tcp-80
@@ -211,10 +211,10 @@ spec:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  name: web
   labels:
     app.kubernetes.io/name: web
     app.kubernetes.io/part-of: shop
-  name: web
 spec:
   replicas: 2
   selector:
@@ -231,7 +231,9 @@ spec:
     spec:
       automountServiceAccountToken: false
       containers:
-        - args:
+        - name: web
+          image: acme/web:1
+          args:
             - serve
             - --greeting=$$(HELLO) $HOME
           env:
@@ -240,15 +242,13 @@ spec:
               value: shop-cache-1
             - name: STORE
               value: redis://cache:6379
-          image: acme/web:1
           imagePullPolicy: IfNotPresent
-          name: web
           ports:
-            - containerPort: 80
-              name: tcp-80
+            - name: tcp-80
+              containerPort: 80
               protocol: TCP
-            - containerPort: 9000
-              name: udp-9000
+            - name: udp-9000
+              containerPort: 9000
               protocol: UDP
           readinessProbe:
             exec:
@@ -278,31 +278,31 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           volumeMounts:
-            - mountPath: /etc/motd
-              name: web-file-0
+            - name: web-file-0
+              mountPath: /etc/motd
               readOnly: true
               subPath: motd.txt
-            - mountPath: /assets
-              name: web-bind-1
-            - mountPath: /shared
-              name: shared
-            - mountPath: /scratch
-              name: web-volume-3
-            - mountPath: /run
-              name: web-memory-0
-            - mountPath: /dev/shm
-              name: web-shm
-            - mountPath: /etc/web.conf
-              name: web-config-0
+            - name: web-bind-1
+              mountPath: /assets
+            - name: shared
+              mountPath: /shared
+            - name: web-volume-3
+              mountPath: /scratch
+            - name: web-memory-0
+              mountPath: /run
+            - name: web-shm
+              mountPath: /dev/shm
+            - name: web-config-0
+              mountPath: /etc/web.conf
               readOnly: true
               subPath: content
-            - mountPath: /run/secrets/token
-              name: web-secret-0
+            - name: web-secret-0
+              mountPath: /run/secrets/token
               readOnly: true
               subPath: content
-        - image: acme/probe
+        - name: probe
+          image: acme/probe
           imagePullPolicy: IfNotPresent
-          name: probe
           securityContext:
             seccompProfile:
               type: RuntimeDefault
@@ -318,28 +318,28 @@ spec:
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 3
       volumes:
-        - configMap:
+        - name: web-file-0
+          configMap:
             name: web-file-0
-          name: web-file-0
-        - emptyDir: {}
-          name: web-bind-1
+        - name: web-bind-1
+          emptyDir: {}
         - name: shared
           persistentVolumeClaim:
             claimName: shared
-        - emptyDir: {}
-          name: web-volume-3
-        - emptyDir:
+        - name: web-volume-3
+          emptyDir: {}
+        - name: web-memory-0
+          emptyDir:
             medium: Memory
             sizeLimit: 8Mi
-          name: web-memory-0
-        - emptyDir:
+        - name: web-shm
+          emptyDir:
             medium: Memory
             sizeLimit: 16Mi
-          name: web-shm
-        - configMap:
-            defaultMode: 288
+        - name: web-config-0
+          configMap:
             name: web-conf
-          name: web-config-0
+            defaultMode: 288
         - name: web-secret-0
           secret:
             secretName: token
@@ -347,10 +347,10 @@ spec:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
+  name: cache
   labels:
     app.kubernetes.io/name: cache
     app.kubernetes.io/part-of: shop
-  name: cache
 spec:
   podManagementPolicy: Parallel
   replicas: 3
@@ -368,12 +368,12 @@ spec:
     spec:
       automountServiceAccountToken: false
       containers:
-        - image: redis:7
+        - name: cache
+          image: redis:7
           imagePullPolicy: IfNotPresent
-          name: cache
           ports:
-            - containerPort: 6379
-              name: tcp-6379
+            - name: tcp-6379
+              containerPort: 6379
               protocol: TCP
           readinessProbe:
             exec:
@@ -386,17 +386,17 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           volumeMounts:
-            - mountPath: /data
-              name: data
+            - name: data
+              mountPath: /data
       enableServiceLinks: false
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
+        name: data
         labels:
           app.kubernetes.io/name: data
           app.kubernetes.io/part-of: shop
-        name: data
       spec:
         accessModes:
           - ReadWriteOnce
@@ -407,10 +407,10 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
+  name: log-keeper
   labels:
     app.kubernetes.io/name: log-keeper
     app.kubernetes.io/part-of: shop
-  name: log-keeper
 spec:
   completions: 1
   parallelism: 1
@@ -423,15 +423,15 @@ spec:
     spec:
       automountServiceAccountToken: false
       containers:
-        - image: shop-log_keeper
+        - name: log-keeper
+          image: shop-log_keeper
           imagePullPolicy: Never
-          name: log-keeper
           securityContext:
             seccompProfile:
               type: RuntimeDefault
           volumeMounts:
-            - mountPath: /fast
-              name: fast
+            - name: fast
+              mountPath: /fast
       dnsConfig:
         options:
           - name: ndots
@@ -439,18 +439,18 @@ spec:
       enableServiceLinks: false
       restartPolicy: OnFailure
       volumes:
-        - emptyDir:
+        - name: fast
+          emptyDir:
             medium: Memory
             sizeLimit: 4Mi
-          name: fast
 ---
 apiVersion: batch/v1
 kind: Job
 metadata:
+  name: migrate
   labels:
     app.kubernetes.io/name: migrate
     app.kubernetes.io/part-of: shop
-  name: migrate
 spec:
   completions: 1
   parallelism: 1
@@ -463,15 +463,15 @@ spec:
     spec:
       automountServiceAccountToken: false
       containers:
-        - image: acme/migrate
+        - name: migrate
+          image: acme/migrate
           imagePullPolicy: IfNotPresent
-          name: migrate
           securityContext:
             seccompProfile:
               type: RuntimeDefault
           volumeMounts:
-            - mountPath: /shared
-              name: shared
+            - name: shared
+              mountPath: /shared
       enableServiceLinks: false
       restartPolicy: OnFailure
       volumes:
@@ -482,10 +482,10 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
+  name: cache
   labels:
     app.kubernetes.io/name: cache
     app.kubernetes.io/part-of: shop
-  name: cache
 spec:
   ingress:
     - from:
@@ -503,10 +503,10 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
+  name: log-keeper
   labels:
     app.kubernetes.io/name: log-keeper
     app.kubernetes.io/part-of: shop
-  name: log-keeper
 spec:
   ingress:
     - from:
@@ -524,10 +524,10 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
+  name: migrate
   labels:
     app.kubernetes.io/name: migrate
     app.kubernetes.io/part-of: shop
-  name: migrate
 spec:
   ingress:
     - from:
@@ -545,10 +545,10 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
+  name: web
   labels:
     app.kubernetes.io/name: web
     app.kubernetes.io/part-of: shop
-  name: web
 spec:
   ingress:
     - from:
