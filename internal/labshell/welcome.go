@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"mvdan.cc/sh/v3/syntax"
+	"unicode"
 
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/lib/quote"
 )
 
 // suggestionCount is the number of commands in the greeting.
@@ -24,6 +24,9 @@ type Welcome struct {
 
 // suggestion is a command that changes nothing in the lab.
 type suggestion struct{ command, shows string }
+
+// isOneLine reports whether the command can be printed, and stored as one line of the history.
+func (s suggestion) isOneLine() bool { return !strings.ContainsFunc(s.command, unicode.IsControl) }
 
 // WelcomeTo derives the welcome from what a lab declares. lab is nil if its files cannot be read.
 func WelcomeTo(project string, lab *labs.Lab) Welcome {
@@ -51,7 +54,7 @@ func WelcomeTo(project string, lab *labs.Lab) Welcome {
 
 	specific := append(stores, slices.Concat(pages...))
 	for _, s := range slices.Concat(inTurns(specific), slices.Concat(general...)) {
-		if len(w.suggestions) < suggestionCount && !slices.Contains(w.suggestions, s) {
+		if len(w.suggestions) < suggestionCount && s.isOneLine() && !slices.Contains(w.suggestions, s) {
 			w.suggestions = append(w.suggestions, s)
 		}
 	}
@@ -135,13 +138,12 @@ func forAnyServer(s labs.Server) []suggestion {
 	return list
 }
 
-// quoted returns a text as one word for bash, on one line.
+// quoted returns a text as one word for the shell's Bash, also on Windows, with quotes only if it needs them.
 func quoted(text string) string {
-	word, err := syntax.Quote(text, syntax.LangBash)
-	if err != nil { // it has a null byte
-		return "''"
+	if quote.Word(text) == text {
+		return text
 	}
-	return word
+	return quote.ForSh(text)
 }
 
 // Environment returns the variables of the shell, as NAME=VALUE.

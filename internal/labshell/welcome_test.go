@@ -70,6 +70,19 @@ services:
 	require.NotContains(t, w.Greeting()+strings.Join(w.Environment(), " "), "hunter2")
 }
 
+func TestASettingWithALineBreakAddsNoCommandToTheHistory(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "compose.yaml"), []byte(`
+name: shop
+services:
+  db: {image: "mysql:8", environment: {MYSQL_USER: "a\nsecond line"}}
+`), 0o600))
+
+	w := welcomeTo(t, dir)
+	require.Contains(t, w.Greeting(), "dig +short db")
+	require.NotContains(t, w.Greeting()+strings.Join(w.Environment(), " "), "second line")
+}
+
 func TestTheImageDocumentsAndListsEveryProgram(t *testing.T) {
 	readme, err := images.Docs("shell")
 	require.NoError(t, err)

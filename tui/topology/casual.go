@@ -7,6 +7,7 @@ import (
 
 // A command that a learner runs in a node, such as curl, makes a link that is no part of the lab. Drawing it would
 // rearrange the picture at the moment when the learner wants to read it. It is in the table of links.
+// The traffic client is the exception: the lab's shell uses its network, and its requests are drawn at once.
 
 const (
 	// A link is part of the lab once it has been in use for steadyTime without a pause, or has carried regularPackets.
@@ -51,6 +52,9 @@ func (m *Memory) findCasual() (changed bool) {
 	for name, n := range m.nodes {
 		if len(described) > 0 && n.Role != "" && !n.RoleReported {
 			callers[name] = true
+		}
+		if n.Kind == "client" {
+			delete(callers, name)
 		}
 	}
 

@@ -235,6 +235,16 @@ func TestACommandInANodeDoesNotRearrangeALab(t *testing.T) {
 	require.Contains(t, newProject().stays(s, time.Second), "◀", "a project without a lab.yaml")
 }
 
+func TestARequestFromTheLabsShellIsDrawnAtOnce(t *testing.T) {
+	s := calling("client>web", "web>db", "client>db")
+	nodeIn(s, "client").Kind = "client"
+	s.Links[2].Declared = false
+
+	p := newProject()
+	p.stays(s, time.Second)
+	require.Equal(t, 3, p.links())
+}
+
 func TestAnAuditInAPublisherDoesNotCloseThePipeline(t *testing.T) {
 	s, rate := calling("orders>kafka", "billing>kafka"), 5.0
 	s.Links[0].Requests.Topics = []telemetry.Topic{{Name: "new", Published: &rate}}
