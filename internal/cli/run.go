@@ -59,6 +59,10 @@ func runAndReport(ctx context.Context, con *console.Console, name string, run fu
 // execute runs a command line of the dashboard to its end. Its flags override config. The dashboard lets users append
 // to its command lines, so a repeated flag is intended and gets no warning.
 func execute(ctx context.Context, config workspace.Config, con *console.Console, args []string) error {
+	if len(args) > 1 && args[0] == cobra.ShellCompNoDescRequestCmd && !canComplete(args[1:]) {
+		return nil
+	}
+
 	ws := workspace.New(config, con)
 	defer ws.Close()
 	root := Root(ws)

@@ -106,7 +106,7 @@ func (d dashCommander) Terminal(lab string, args []string) *exec.Cmd {
 
 // Complete returns the same completions as the command line.
 func (d dashCommander) Complete(ctx context.Context, lab string, args []string) []string {
-	if len(args) > 1 && (args[0] == "$" || shell.IsKnown(args[0])) { // cobra would print errors about its flags
+	if len(args) > 1 && (args[0] == "$" || shell.IsKnown(args[0])) { // it is no command of ddsctl
 		return nil
 	}
 
