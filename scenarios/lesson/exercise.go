@@ -11,14 +11,17 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
-// begin prepares the lab for an exercise that is shown. A finished task on the running lab is left as the learner has
-// solved it.
+// keepsLab reports whether the lab stays as it is while a step is shown, because the learner has only gone back to it.
+func (p Player) keepsLab(s Step) bool { return !p.jumped && p.Bookmark.Finished(s) }
+
+// begin prepares the lab for an exercise that is shown. A task on the running lab to which the learner has gone back is
+// left as they have solved it.
 func (p Player) begin(ctx context.Context, s Step) (stop func(), err error) {
 	ex := *s.Exercise
-	if ex.Predict != nil && !s.repeated && !p.Bookmark.Finished(s) {
+	if ex.Predict != nil && !s.repeated && !p.keepsLab(s) {
 		return p.Tasks.Anticipate(ctx, ex), nil
 	}
-	if ex.Predict == nil && (ex.Edit != nil || !p.Bookmark.Finished(s)) {
+	if ex.Predict == nil && (ex.Edit != nil || !p.keepsLab(s)) {
 		err = p.Tasks.Prepare(ctx, ex)
 	}
 	return func() {}, err
@@ -36,6 +39,11 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 	}
 	if err := p.Screen.Show(heading(number, s.Title) + text); err != nil {
 		return err
+	}
+	if ex.Predict == nil && p.isDone(ctx, s) {
+		if err := p.explainAgain(ctx, ex); err != nil {
+			return err
+		}
 	}
 	stop, err := p.begin(ctx, s)
 	if err != nil {

@@ -50,6 +50,9 @@ type Step struct {
 	repeated   bool               // the question is asked again within the step that has answered it
 }
 
+// More returns what a step offers to read beyond its text, such as the place in the book, in Markdown. It may be "".
+func (s Step) More() string { return s.more }
+
 // onlyText reports whether a step has nothing to run, measure or answer.
 func (s Step) onlyText() bool { return s.Exercise == nil && s.Declared == nil && len(s.Commands) == 0 }
 

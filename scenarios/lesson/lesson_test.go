@@ -144,6 +144,8 @@ func (*classroom) RestoreFile(context.Context, format.Exercise, string)   {}
 func (*classroom) Solution(context.Context, format.Exercise) string       { return "" }
 func (*classroom) WaitsFor(context.Context, format.Exercise) string       { return "" }
 func (*classroom) Anticipate(context.Context, format.Exercise) func()     { return func() {} }
+func (*classroom) Settled(context.Context, format.Exercise) bool          { return false }
+func (*classroom) PassOver(Step) error                                    { return nil }
 func (*classroom) Undecided(format.Exercise) bool                         { return false }
 func (*classroom) Recall(context.Context, format.Exercise) (string, bool) { return "", false }
 

@@ -83,7 +83,7 @@ func (p Player) perform(ctx context.Context, s Step) error {
 		return err
 	}
 	restored := func() {}
-	if s.Declared != nil && !p.Bookmark.Finished(s) {
+	if s.Declared != nil && !p.keepsLab(s) {
 		restored = p.Stage.Restore(ctx, *s.Declared)
 	}
 	for done := false; ; {

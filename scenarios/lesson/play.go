@@ -48,6 +48,8 @@ type Tasks interface {
 	Attempt(ctx context.Context, ex format.Exercise, answer string) (bool, error)
 	// Undecided reports whether the last attempt at an exercise has ended without a verdict.
 	Undecided(ex format.Exercise) bool
+	// Settled reports whether the learner has passed an exercise, or has asked for its answer.
+	Settled(ctx context.Context, ex format.Exercise) bool
 	// Hint shows the next hint.
 	Hint(ctx context.Context, ex format.Exercise) error
 	// Reveal shows the answer and the explanation. The exercise then earns no more points.
@@ -60,6 +62,8 @@ type Bookmark interface {
 	Finished(step Step) bool
 	// Finish records that the learner has finished a step.
 	Finish(step Step) error
+	// PassOver records that the learner has gone to a later step without finishing this one, which stays open.
+	PassOver(step Step) error
 }
 
 // Player plays lessons.
@@ -72,6 +76,10 @@ type Player struct {
 	Stage Stage
 	// Turn is called before each step with its number, starting with 1, and the number of steps. It can be nil.
 	Turn func(number, steps int)
+
+	steps  []Step
+	at     int  // the index of the current step
+	jumped bool // the learner has chosen a step, so the lab may be in the state of any other
 }
 
 // ErrStopped means that the learner stopped before the end of the lesson.
@@ -87,20 +95,26 @@ func (p Player) Play(ctx context.Context, steps []Step) error {
 		return nil
 	}
 	if at > 0 {
-		if err := p.Screen.Show(fmt.Sprintf("You continue with step %d of %d. Enter `b` to see the previous step again.\n", at+1, len(steps))); err != nil {
+		const text = "You continue with step %d of %d. `b` goes back one step, and `g` to any step.\n"
+		if err := p.Screen.Show(fmt.Sprintf(text, at+1, len(steps))); err != nil {
 			return err
 		}
 	}
+	return p.playFrom(ctx, steps, at)
+}
+
+// playFrom leads the learner from a step to the end. Unless they have jumped, it leaves out finished steps that lie
+// ahead: the lesson had another order when the learner began it, or they have left an earlier step for later.
+func (p Player) playFrom(ctx context.Context, steps []Step, at int) error {
 	for furthest := at; at < len(steps); {
+		p.steps, p.at = steps, at
 		step := p.placed(steps, at)
-		if at > furthest && p.Bookmark.Finished(step) { // the lesson had another order when the learner began it
+		if at > furthest && !p.jumped && p.Bookmark.Finished(step) {
 			at++
 			continue
 		}
 		furthest = max(furthest, at)
-		if p.Turn != nil {
-			p.Turn(at+1, len(steps))
-		}
+		p.turn()
 		if at == len(steps)-1 && step.onlyText() { // nothing is left to do, even if the learner stops here
 			if err := p.Bookmark.Finish(step); err != nil {
 				return err
@@ -112,7 +126,10 @@ func (p Player) Play(ctx context.Context, steps []Step) error {
 				err = stopped
 			}
 		}
+		chosen, jumps := errors.AsType[jumpError](err)
 		switch {
+		case jumps:
+			return p.PlayFrom(ctx, steps, chosen.to)
 		case errors.Is(err, errBack):
 			at = max(0, at-1)
 			continue
@@ -130,6 +147,13 @@ func (p Player) Play(ctx context.Context, steps []Step) error {
 	return nil
 }
 
+// turn starts the page of the current step.
+func (p Player) turn() {
+	if p.Turn != nil {
+		p.Turn(p.at+1, len(p.steps))
+	}
+}
+
 func (p Player) step(ctx context.Context, s Step, number string) error {
 	if s.Exercise != nil || s.Declared != nil || len(s.Commands) > 0 && !starts(s.Commands[0]) {
 		if err := p.Lab.Start(ctx); err != nil {
@@ -141,6 +165,9 @@ func (p Player) step(ctx context.Context, s Step, number string) error {
 	}
 	if task := p.waitsFor(ctx, s); task != "" {
 		return p.postpone(ctx, s, number, task)
+	}
+	if s.Exercise != nil && s.Exercise.Predict != nil && p.isDone(ctx, s) {
+		return p.review(ctx, s, number)
 	}
 	if s.predicts {
 		return p.predict(ctx, s, number)
@@ -266,6 +293,7 @@ const help = "" +
 	"- *Enter* continues, or runs the command that is shown.\n" +
 	"- `l` shows the current metrics of the lab.\n" +
 	"- `b` goes back to the previous step. If `b` is one of the answers, enter `back`.\n" +
+	"- `g` or `steps` lists all steps, and goes to the one that you choose.\n" +
 	"- `r` runs the commands of a step again, or checks a task again. `c` lists all commands of a step.\n" +
 	"- `h` shows a hint for a question or a task, and `s` skips it and shows the explanation.\n" +
 	"- `n` leaves a task for later, or a question that has had no verdict. You can still earn its points.\n" +
@@ -274,7 +302,8 @@ const help = "" +
 	"- Anything else is a command, such as `ddsctl fault list`. At a question, start it with `$`.\n" +
 	"- On a screen, Tab completes a command or a file, and Ctrl-P and Ctrl-N recall earlier commands.\n"
 
-// ask shows a prompt, and handles what works everywhere: help, figures, going back and stopping. Keys that are answers to a question are returned.
+// ask shows a prompt, and handles what works everywhere: help, figures, going to another step, and stopping. Keys
+// that are answers to a question are returned.
 func (p Player) ask(ctx context.Context, prompt string, answers ...string) (string, error) {
 	for {
 		line, err := p.Screen.Ask(ctx, "["+prompt+", ?: help] ")
@@ -291,6 +320,8 @@ func (p Player) ask(ctx context.Context, prompt string, answers ...string) (stri
 			err = p.Lab.Look(ctx)
 		case "b", "back":
 			return "", errBack
+		case "g", "steps":
+			err = p.offerJump(ctx)
 		case "q", "quit", "exit":
 			return "", ErrStopped
 		default:

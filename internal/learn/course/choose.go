@@ -131,6 +131,9 @@ func (n *navigator) startFromMap(ctx context.Context) (string, error) {
 		}
 		n.farewell = ""
 		if s.activity == takeLesson {
+			if m.opened != nil {
+				n.order = bookOrder
+			}
 			return s.lab, nil
 		}
 		if s.activity == endPath {
@@ -140,12 +143,17 @@ func (n *navigator) startFromMap(ctx context.Context) (string, error) {
 		if advice, err = n.practise(ctx, s); err != nil {
 			return "", err
 		}
-		if page := n.ws.Page; page != nil {
-			page.Clear("")
-			page.Place("")
-		}
+		n.clearPage()
 	}
 	return "", nil
+}
+
+// clearPage removes what an activity has left on the screen.
+func (n *navigator) clearPage() {
+	if page := n.ws.Page; page != nil {
+		page.Clear("")
+		page.Place("")
+	}
 }
 
 // practise plays a selection other than a lesson. If that ends early without the learner's wish, it returns why.

@@ -34,7 +34,8 @@ type navigator struct {
 	terminal *console.Console // that of ws, unless that is a page
 	store    progress.Store
 	images   *lessonrun.Prefetch // still provides the images of the lesson that comes next; it may be nil
-	farewell string              // how to continue; it is printed after the screen has closed
+	order    order
+	farewell string // how to continue; it is printed after the screen has closed
 }
 
 func newNavigator(ws *workspace.Workspace, terminal *console.Console) *navigator {
@@ -108,10 +109,10 @@ func printLesson(ctx context.Context, ws *workspace.Workspace, ref string, trust
 // play plays one lesson after another, until the learner stops.
 func (n *navigator) play(ctx context.Context, ref string, restart, trust bool) (err error) {
 	defer func() { n.images.Pause() }()
-	if ref == "" {
-		if ref, err = n.startFromMap(ctx); err != nil {
-			return err
-		}
+	if ref != "" {
+		n.order = namedOrder
+	} else if ref, err = n.startFromMap(ctx); err != nil {
+		return err
 	}
 	for ; ref != ""; restart, trust = false, false {
 		trust = trust || lessonrun.RunsTrusted(ctx, n.ws, ref)
@@ -150,7 +151,8 @@ func (n *navigator) teach(
 		return "", err
 	}
 
-	upcoming := p.after(lab.Slug).next()
+	n.order = n.order.resolved(p, lab.Slug)
+	upcoming := p.after(lab.Slug).sequelTo(lab.Slug, n.order).lab()
 	options := lessonrun.Options{Terminal: n.terminal, Trusted: trusted, Place: p.place(lab.Slug), Images: n.images}
 	options.NextImages = lessonrun.PrefetchImages(ctx, n.ws, upcoming)
 	session, err := lessonrun.NewSession(ctx, n.ws, lab, steps, options)
@@ -166,17 +168,22 @@ func (n *navigator) teach(
 		err = errors.Join(err, session.Close())
 	}()
 
-	err = session.Play(ctx)
-	if ctx.Err() != nil || errors.Is(err, lesson.ErrStopped) || errors.Is(err, io.EOF) {
-		n.farewell = n.stopped(lab, steps)
-		return "", nil
-	}
-	if err != nil {
+	if ended, err := n.outcome(ctx, lab, steps, session.Play(ctx)); !ended {
 		return "", err
 	}
 
 	options.NextImages.Resume(ctx)
 	return n.finish(ctx, session, steps)
+}
+
+// outcome takes the result of playing steps, and reports whether they have come to their end. If the learner has
+// stopped, it sets the farewell and returns no error.
+func (n *navigator) outcome(ctx context.Context, lab *labs.Lab, steps []lesson.Step, err error) (bool, error) {
+	if ctx.Err() != nil || errors.Is(err, lesson.ErrStopped) || errors.Is(err, io.EOF) {
+		n.farewell = n.stopped(lab, steps)
+		return false, nil
+	}
+	return err == nil, err
 }
 
 // stopped returns how to go on after the learner has stopped a lesson.
@@ -203,6 +210,7 @@ func TeachRunning(
 		return "", err
 	}
 	c := newNavigator(ws, terminal)
+	c.order = namedOrder
 	next, err := c.teach(ctx, lab, steps, l.Asked().Trust)
 	c.images.Pause()
 	if c.farewell != "" {

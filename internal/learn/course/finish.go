@@ -3,13 +3,10 @@ package course
 import (
 	"context"
 	"fmt"
+	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/internal/learn/implement"
 	"github.com/ddsctl/ddsctl/internal/learn/lessonrun"
-	"github.com/ddsctl/ddsctl/internal/learn/score"
-	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
@@ -18,6 +15,12 @@ const (
 	keyContinue = console.KeyEnter
 	keyKeep     = "k"
 	keyWrite    = "w"
+	keyIncident = "i"
+	keyBack     = "b"
+	keySteps    = "g"
+	keyMore     = "m"
+	keyBook     = "c"
+	keyPath     = "p"
 	keyYes      = console.KeyYes
 	keyStop     = console.KeyStop
 )
@@ -32,79 +35,100 @@ func (n *navigator) askKey(ctx context.Context, prompt string, others ...string)
 	return key
 }
 
-// finish shows the last screen of a lesson. It returns the lab to continue with, or "" if the learner stops or has
-// reached the end of the path.
+// finish shows the last screen of a lesson, again after each detour. It returns the lab to continue with, or "" if the
+// learner stops or has reached the end of the path.
 func (n *navigator) finish(ctx context.Context, session *lessonrun.Session, steps []lesson.Step) (string, error) {
-	p, err := loadPath(ctx, n.store)
-	if err != nil {
-		return "", err
+	for advice := ""; ; {
+		screen, err := n.loadLastScreen(ctx, session.Lab, steps)
+		if err != nil {
+			return "", err
+		}
+		key, err := n.offer(ctx, screen, advice)
+		if err != nil {
+			return "", err
+		}
+
+		returns := true
+		advice = ""
+		switch key {
+		case keyBook:
+			n.order = bookOrder
+		case keyPath:
+			n.order = pathOrder
+		case keyBack:
+			returns, err = n.outcome(ctx, session.Lab, steps, session.PlayFrom(ctx, len(steps)-1))
+		case keySteps:
+			returns, err = n.outcome(ctx, session.Lab, steps, n.playChosenStep(ctx, session))
+		case keyIncident:
+			advice, err = n.poseIncident(ctx, session)
+			returns = err == nil && ctx.Err() == nil
+		default:
+			return n.goOn(ctx, session, screen, key)
+		}
+		if !returns {
+			return "", err
+		}
 	}
-	text, err := n.result(session, steps)
-	if err != nil {
-		return "", err
-	}
-	program, offer, err := programOf(ctx, session.Lab)
-	if err != nil {
-		return "", err
-	}
-	briefs, err := loadBriefs(ctx, p)
-	if err != nil {
-		return "", err
+}
+
+// offer shows a last screen, and returns the first key that leads away from it. Advice, if any, is its first line.
+func (n *navigator) offer(ctx context.Context, screen lastScreen, advice string) (string, error) {
+	text := screen.markdown(n.ws.Page != nil)
+	if advice != "" {
+		text = "**" + advice + "**\n" + text
 	}
 
-	text += " " + Onward(p.next()) + "\n" + offer
-	if name := nextBrief(briefs); name != "" && p.next() != "" { // at the end, the final project comes first
-		text += fmt.Sprintf("\nYou are ready to design a system yourself: `ddsctl design %s`.\n", name)
+	for {
+		n.turn()
+		if err := n.ws.Markdown(text); err != nil {
+			return "", err
+		}
+		if key := n.askKey(ctx, screen.prompt(), screen.keys()...); key != keyMore {
+			return key, nil
+		}
+		text = screen.more + "\n\n" + screen.onward()
 	}
-	if n.ws.Page != nil {
-		text += p.overview()
-	}
+}
+
+// playChosenStep lists the steps, and plays the lesson from the one that the learner chooses, if any.
+func (n *navigator) playChosenStep(ctx context.Context, session *lessonrun.Session) error {
 	n.turn()
-	if err := session.Show(text); err != nil {
-		return "", err
+	at, err := session.ChooseStep(ctx)
+	if err != nil || at == lesson.NoStep {
+		return err
 	}
-
-	goesOn, err := n.leave(ctx, session, p, program)
-	switch {
-	case err != nil || !goesOn:
-		return "", err
-	case p.next() == "":
-		return "", n.end(ctx, p)
-	}
-	return p.next(), nil
+	return session.PlayFrom(ctx, at)
 }
 
-// result returns the heading of a lesson's last screen, and the learner's points.
-func (n *navigator) result(session *lessonrun.Session, steps []lesson.Step) (string, error) {
-	done, err := n.store.Load(session.Lab.Slug)
-	if err != nil {
+// poseIncident is like practise for an incident in the lab of a lesson.
+func (n *navigator) poseIncident(ctx context.Context, session *lessonrun.Session) (string, error) {
+	if err := session.Vacate(ctx); err != nil {
+		return "", err
+	}
+	defer n.clearPage()
+	return n.practise(ctx, selection{solveIncident, session.Lab.Slug})
+}
+
+// goOn ends a lesson with a key of its last screen, and returns the same as finish.
+func (n *navigator) goOn(
+	ctx context.Context, session *lessonrun.Session, screen lastScreen, key string,
+) (string, error) {
+	goesOn, err := n.leave(ctx, session, screen, key)
+	if err != nil || !goesOn {
 		return "", err
 	}
 
-	var total score.Total
-	if session.Lab.Format != nil {
-		total = score.For(session.Lab.Slug, session.Lab.ClassVersion()).Sum(session.Lab.Format.Exercises, done)
+	n.farewell = ""
+	if screen.next.lab() == "" {
+		return "", n.end(ctx, screen.next.path)
 	}
-	text := fmt.Sprintf("\n## %s is finished\n\nYou have %s of %d points.",
-		session.Lab.Title, console.Points(total.Points), total.Worth)
-	if len(lessonrun.StepsLeft(steps, done)) > 0 {
-		text += fmt.Sprintf(" `ddsctl learn %s` returns to what you have left open.",
-			quote.Path(handout.Ref(session.Lab)))
-	}
-	return text, nil
+	return screen.next.lab(), nil
 }
 
-// leave asks what to do with a finished lab, and reports whether the learner continues.
+// leave does with a finished lab what a key stands for, and reports whether the learner continues.
 func (n *navigator) leave(
-	ctx context.Context, session *lessonrun.Session, p path, program *implement.Pattern,
+	ctx context.Context, session *lessonrun.Session, screen lastScreen, key string,
 ) (goesOn bool, err error) {
-	prompt, keys := "[Enter: remove this lab and continue, k: keep it and continue, q: stop] ", []string{keyKeep}
-	if program != nil {
-		prompt = "[Enter: remove this lab and continue, k: keep it, w: write it, q: stop] "
-		keys = append(keys, keyWrite)
-	}
-
-	key := n.askKey(ctx, prompt, keys...)
 	if (key == keyContinue || key == keyKeep) && session.HasNoLab(ctx) {
 		return true, nil // the lesson had been finished before, and has not started the lab
 	}
@@ -114,10 +138,11 @@ func (n *navigator) leave(
 
 	switch name := session.Lab.Project.Name; key {
 	case keyStop:
-		n.farewell = fmt.Sprintf("%s, and `ddsctl lab down %s` removes this lab.", Continuation(p.next()), name)
+		n.farewell = strings.TrimSpace(fmt.Sprintf("%s\n%s, and `ddsctl lab down %s` removes this lab.",
+			n.farewell, screen.next.continuation(), name)) // after the summary of an incident
 		return false, nil
 	case keyWrite:
-		return n.write(ctx, session, p, program)
+		return n.write(ctx, session, screen.next, screen.program)
 	case keyKeep:
 		n.ws.Say("%s keeps running; `ddsctl lab down %[1]s` removes it.", name)
 		return true, nil

@@ -17,22 +17,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
-// chapterTopics contains the topics of the chapters, by their number in the second edition, which has all of them.
-var chapterTopics = map[int]string{
-	3: "Sidecars", 4: "Ambassadors", 5: "Adapters", 6: "Replication", 7: "Sharding", 8: "Scatter/gather",
-	9: "Functions", 10: "Ownership", 11: "Work queues", 12: "Event batches", 13: "Coordination",
-	14: "Observability", 15: "AI serving", 16: "Common failures",
-}
-
-// chapter is a chapter of the book, with its number in the learner's edition.
-type chapter struct {
-	number int
-	topic  string
-}
-
-// classChapter holds the labs of a class that belong to no chapter. The book's introduction has no labs.
-var classChapter = chapter{1, "Your class"}
-
 // tally is the progress in steps, stages, cases or labs.
 type tally struct{ done, of int }
 
@@ -61,7 +45,6 @@ func (t tally) String() string {
 // the labs of one chapter.
 type courseMap struct {
 	path
-	edition       int
 	stages, cases map[string]tally              // by lab
 	demands       map[string]curriculum.Demands // of the labs that have been listed
 	opened        *chapter
@@ -75,7 +58,7 @@ func loadMap(ctx context.Context, store progress.Store) (*courseMap, error) {
 	if err != nil {
 		return nil, err
 	}
-	m := &courseMap{path: p, edition: Edition(), demands: map[string]curriculum.Demands{}}
+	m := &courseMap{path: p, demands: map[string]curriculum.Demands{}}
 	if m.stages, err = passedStages(ctx); err != nil {
 		return nil, err
 	}
@@ -134,30 +117,6 @@ func (m *courseMap) loadDemands(ctx context.Context) {
 	}
 }
 
-func (m *courseMap) chapterOf(s stop) chapter {
-	topic, ok := chapterTopics[s.SecondEdition]
-	switch {
-	case !ok:
-		return classChapter
-	case m.edition == 2:
-		return chapter{s.SecondEdition, topic}
-	}
-	return chapter{cmp.Or(s.Chapter, s.SecondEdition), topic}
-}
-
-func (m *courseMap) chapters() []chapter {
-	var all []chapter
-	for _, s := range m.all {
-		all = append(all, m.chapterOf(s))
-	}
-	slices.SortFunc(all, func(a, b chapter) int { return a.number - b.number })
-	return slices.Compact(all)
-}
-
-func (m *courseMap) labsOf(c chapter) []stop {
-	return slices.DeleteFunc(slices.Clone(m.all), func(s stop) bool { return m.chapterOf(s) != c })
-}
-
 func (m *courseMap) showsChapters() bool { return m.route == wholeBook && m.opened == nil }
 
 // shownLabs returns the labs that the screen is about.
@@ -188,7 +147,7 @@ func (m *courseMap) shows(slug string) bool {
 func (m *courseMap) markdown(advice string) string {
 	name := m.route.String()
 	if m.opened != nil {
-		name = fmt.Sprintf("chapter %d, %s", m.opened.number, m.opened.topic)
+		name = m.opened.String()
 	}
 	lessons := finishedLessons(m.shownLabs())
 	text := fmt.Sprintf("You have finished %d of the %d labs of **%s**.\n\n", lessons.done, lessons.of, name)

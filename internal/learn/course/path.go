@@ -61,6 +61,7 @@ type path struct {
 	chosen   bool   // by the learner
 	all      []stop // in the order of the course
 	project  tally  // the rounds of the final project
+	edition  int    // of the learner's book
 	noEngine bool   // only recordings can be watched
 }
 
@@ -72,7 +73,7 @@ func loadPath(ctx context.Context, store progress.Store) (path, error) {
 	if err != nil {
 		return path{}, err
 	}
-	p, watched := path{route: shortPath}, watchedRecordings()
+	p, watched := path{route: shortPath, edition: Edition()}, watchedRecordings()
 	for _, e := range curriculum.Sorted(entries) {
 		s := stop{Entry: e, recorded: builtin.Has(e.Slug), watched: slices.Contains(watched, e.Slug)}
 		done, err := store.Load(e.Slug)
@@ -141,7 +142,7 @@ func (p path) nextAmong(stops []stop) string {
 // after returns the path as it will be when the learner has reached the end of a lesson.
 func (p path) after(slug string) path {
 	p.all = slices.Clone(p.all)
-	if at := slices.IndexFunc(p.all, func(s stop) bool { return s.Slug == slug }); at >= 0 {
+	if at := indexOf(p.all, slug); at >= 0 {
 		p.all[at].ended = true
 	}
 	return p
@@ -168,7 +169,7 @@ func (p path) unfinishedAmong(running []workspace.Lab) string {
 func (p path) place(slug string) string {
 	stops := p.stops(p.route)
 	begunAnother := slices.ContainsFunc(p.all, func(s stop) bool { return s.Slug != slug && s.steps > 0 })
-	if at := slices.IndexFunc(stops, func(s stop) bool { return s.Slug == slug }); at == 0 || at > 0 && begunAnother {
+	if at := indexOf(stops, slug); at == 0 || at > 0 && begunAnother {
 		return fmt.Sprintf("lab %d of %d: %s", at+1, len(stops), slug)
 	}
 	return slug
@@ -178,12 +179,14 @@ func (p path) place(slug string) string {
 const listed = 9
 
 // overview lists the labs of the path around the next one, in Markdown.
-func (p path) overview() string {
-	stops, next := p.stops(p.route), p.next()
+func (p path) overview() string { return overviewOf(p.route.String(), p.stops(p.route), p.next()) }
+
+// overviewOf is like overview for the labs of a route or a chapter, which has the given title.
+func overviewOf(title string, stops []stop, next string) string {
 	finished := finishedLessons(stops).done
 	var b strings.Builder
-	fmt.Fprintf(&b, "\nYou have finished %d of the %d labs of **%s**.\n\n", finished, len(stops), p.route)
-	at := slices.IndexFunc(stops, func(s stop) bool { return s.Slug == next })
+	fmt.Fprintf(&b, "\nYou have finished %d of the %d labs of **%s**.\n\n", finished, len(stops), title)
+	at := indexOf(stops, next)
 	first := max(min(at-2, len(stops)-listed), 0)
 	for i, s := range stops[first:min(first+listed, len(stops))] {
 		name, state := s.Slug, ""

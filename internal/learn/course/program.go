@@ -27,7 +27,7 @@ func programOf(ctx context.Context, lab *labs.Lab) (p *implement.Pattern, offer 
 
 // write lets the learner work on the program, and then reports whether they continue on their path.
 func (n *navigator) write(
-	ctx context.Context, session *lessonrun.Session, on path, p *implement.Pattern,
+	ctx context.Context, session *lessonrun.Session, next sequel, p *implement.Pattern,
 ) (goesOn bool, err error) {
 	folder, err := n.folderFor(ctx, p)
 	if err != nil {
@@ -44,7 +44,7 @@ func (n *navigator) write(
 		return false, err
 	}
 
-	if err := session.Show(fmt.Sprintf("Your program stays in `%s`. %s\n", folder.Dir, Onward(on.next()))); err != nil {
+	if err := session.Show(fmt.Sprintf("Your program stays in `%s`. %s\n", folder.Dir, next.sentence())); err != nil {
 		return false, err
 	}
 	if n.askKey(ctx, "[Enter: continue, q: stop] ") == keyStop {

@@ -156,6 +156,12 @@ func (g *Grader) attempt(ctx context.Context, ex format.Exercise, answer string)
 // Undecided reports whether the last attempt at an exercise has had no verdict, so that a lesson can leave it open.
 func (g *Grader) Undecided(ex format.Exercise) bool { return g.open[ex.ID] }
 
+// Settled implements lesson.Tasks.
+func (g *Grader) Settled(ctx context.Context, ex format.Exercise) bool {
+	l, err := g.record(ctx, ex)
+	return err == nil && l.IsSettled(ex) // the exercise reports the error
+}
+
 // Hint implements lesson.Tasks.
 func (g *Grader) Hint(ctx context.Context, ex format.Exercise) error {
 	l, err := g.record(ctx, ex)

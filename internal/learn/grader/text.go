@@ -57,6 +57,9 @@ type Showing struct {
 	Checks  []string        `json:"checks,omitempty"`
 	Files   []string        `json:"files,omitempty"`
 	Takes   string          `json:"-"` // a sentence about how long an attempt takes
+
+	// Explanation is set once the learner has passed the exercise, or has revealed its answer.
+	Explanation string `json:"explanation,omitempty"`
 }
 
 // Text returns an exercise in Markdown.
@@ -74,6 +77,9 @@ func Text(s Showing) string {
 		for _, c := range s.Checks {
 			fmt.Fprintf(&b, "\n- %s", c)
 		}
+	}
+	if s.Explanation != "" {
+		fmt.Fprintf(&b, "\n\n**Explanation.** %s", strings.TrimSpace(s.Explanation))
 	}
 	if s.Comment != "" { // in a code span, because it is plain text
 		fence := strings.Repeat("`", 1+strings.Count(s.Comment, "`"))
@@ -126,6 +132,9 @@ func (l *Lab) Showing(ex format.Exercise) Showing {
 	}
 	for _, c := range ex.Checks() {
 		shown.Checks = append(shown.Checks, c.Text)
+	}
+	if shown.State == "passed" || l.Done.Of(ex.ID).Revealed != nil {
+		shown.Explanation, _ = ex.Explanation.Open(ex.ID) // it was checked when the lab was read
 	}
 	return shown
 }

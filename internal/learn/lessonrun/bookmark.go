@@ -31,6 +31,14 @@ func (b bookmark) Finish(step lesson.Step) error {
 	return b.store.FinishStep(b.slug, step.ID)
 }
 
+// PassOver implements lesson.Bookmark.
+func (b bookmark) PassOver(step lesson.Step) error {
+	return b.store.FinishStep(b.slug, passedOver(step))
+}
+
+// passedOver returns what is stored among the finished steps for one that the learner has jumped over.
+func passedOver(step lesson.Step) string { return "passed over " + step.ID }
+
 // StepsLeft returns the steps with which a lesson goes on. After an update, the first one is that at which the learner
 // has stopped. Exercises that the update has put before it are offered the next time.
 func StepsLeft(steps []lesson.Step, done progress.Lab) []lesson.Step {
@@ -71,8 +79,9 @@ func unfinished(steps []lesson.Step, done progress.Lab) (left []lesson.Step) {
 	rearranged := slices.Contains(done.Steps, "watch") && !slices.ContainsFunc(steps, isWatch)
 
 	for i, s := range steps {
-		// Only exercises can be left open, so an update has added this step behind the learner.
-		inserted := !rearranged && s.Exercise == nil && slices.ContainsFunc(steps[i+1:], isFinished)
+		// Unless the learner can have left it open, an update has added this step behind them.
+		mayBeOpen := s.Exercise != nil || slices.Contains(done.Steps, passedOver(s))
+		inserted := !rearranged && !mayBeOpen && slices.ContainsFunc(steps[i+1:], isFinished)
 		if !isFinished(s) && !inserted {
 			left = append(left, s)
 		}

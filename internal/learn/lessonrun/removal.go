@@ -29,8 +29,9 @@ func (d *labDriver) OwnsLab(ctx context.Context) bool {
 // RemoveLab removes the lab of the lesson.
 func (d *labDriver) RemoveLab(ctx context.Context) error {
 	labenv.Follow(ctx, d.ws, "")
-	if d.started != nil {
-		return d.started.Cleanup(ctx)
+	if started := d.started; started != nil {
+		d.started = nil
+		return started.Cleanup(ctx)
 	}
 
 	result, err := d.ws.Down(ctx, d.Lab.Project.Name, lifecycle.DownOptions{})
@@ -38,4 +39,19 @@ func (d *labDriver) RemoveLab(ctx context.Context) error {
 		d.ws.SayDown(result)
 	}
 	return err
+}
+
+// Vacate leaves the lab to an incident. It removes a lab that this sitting has started, and heals the faults of any
+// other.
+func (d *labDriver) Vacate(ctx context.Context) error {
+	d.prepared, d.begun = false, true // a later step repairs it without asking
+	if d.HasStartedLab() {
+		return d.RemoveLab(ctx)
+	}
+
+	l, running, err := d.running(ctx)
+	if err != nil || !running {
+		return err
+	}
+	return d.ws.HealAll(ctx, l)
 }

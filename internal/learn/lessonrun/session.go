@@ -67,6 +67,25 @@ func NewSession(
 
 // Play leads the learner through the steps that are left. It returns lesson.ErrStopped if they stop before the end.
 func (s *Session) Play(ctx context.Context) error {
+	return s.withPlayer(ctx, func(p lesson.Player) error { return p.Play(ctx, s.steps) })
+}
+
+// PlayFrom is like Play, but begins with the step at an index, and leaves none out.
+func (s *Session) PlayFrom(ctx context.Context, at int) error {
+	return s.withPlayer(ctx, func(p lesson.Player) error { return p.PlayFrom(ctx, s.steps, at) })
+}
+
+// ChooseStep is that of lesson.Player. It does not start the lab.
+func (s *Session) ChooseStep(ctx context.Context) (int, error) {
+	return lesson.Player{Screen: s.labDriver, Tasks: s, Bookmark: s.bookmark()}.ChooseStep(ctx, s.steps)
+}
+
+func (s *Session) bookmark() lesson.Bookmark {
+	return NewBookmark(progress.New("", nil), s.Lab.Slug, s.steps)
+}
+
+// withPlayer calls play with a player for the lesson, and then ends what its last step has left running.
+func (s *Session) withPlayer(ctx context.Context, play func(lesson.Player) error) error {
 	performing := sessionStage{nextImages: s.nextImages, early: &s.early, cards: &s.cards}
 	performing.Stage = perform.Stage{Env: s.labDriver.env, Project: s.labDriver.project, Performer: s.labDriver}
 	if s.ws.Page != nil {
@@ -76,11 +95,11 @@ func (s *Session) Play(ctx context.Context) error {
 	}
 
 	player := lesson.Player{Screen: s, Lab: s, Tasks: s, Turn: s.turn, Stage: sharedStage{performing, s}}
-	player.Bookmark = NewBookmark(progress.New("", nil), s.Lab.Slug, s.steps)
+	player.Bookmark = s.bookmark()
 	if s.ws.Page == nil {
 		s.steps = WithCurvesAsText(s.Lab.Format, s.steps)
 	}
-	err := player.Play(ctx, s.steps)
+	err := play(player)
 
 	s.cards.trials.stop()
 	s.early.dismiss()

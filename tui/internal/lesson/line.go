@@ -47,7 +47,7 @@ func (l *LineEditor) Type(msg tea.Msg) (cmd tea.Cmd) {
 
 // IsCommandLine reports whether a line is neither a key of the lesson nor a number.
 func IsCommandLine(line string) bool {
-	isKey := slices.Contains([]string{"back", "help", "hint", "look", "skip", "quit", "exit"}, line)
+	isKey := slices.Contains([]string{"back", "help", "hint", "look", "skip", "steps", "quit", "exit"}, line)
 	return len(line) > 1 && !isKey && (unicode.IsLetter(rune(line[0])) || strings.ContainsAny(line[:1], "$!/"))
 }
 
