@@ -390,8 +390,8 @@ laptop-test: setup build ##[55 min] start every lab with 64 processors, try the 
 	$(SELECTED_LABS) .ci/platforms/laptop $(LAPTOP)
 
 .PHONY: kubernetes-test
-kubernetes-test: setup build ##[unknown] test the Kubernetes engine in a temporary cluster with two nodes (like `make cluster`; PODS=100 for a large lab)
-	.ci/kubernetes/test
+kubernetes-test: setup build ##[unknown] test the Kubernetes engine and the guides' steps with kubectl in a temporary cluster with two nodes (like `make cluster`; PODS=100 for a large lab, LABS=etcd-cluster for only that guide)
+	.ci/kubernetes/test $(LABS)
 
 .PHONY: cluster
 cluster: setup build ## start a Kubernetes cluster with one node on this machine (needs Debian, root and micromamba)

@@ -11,8 +11,8 @@ import (
 )
 
 // ChangedFiles returns the files in which a copy of a lab differs from the original in the catalogue or the class.
-// Files that only the copy has do not count, and neither do the guide, the answers and the changes of InitForLearner. The
-// list is empty for originals and for labs that are not a copy of one.
+// Files that only the copy has do not count, and neither do the guide, the answers, the manifests for kubectl and
+// the changes of InitForLearner. The list is empty for originals and for labs that are not a copy of one.
 func (l *Lab) ChangedFiles() ([]string, error) {
 	if l.IsOriginal() || l.files == nil {
 		return nil, nil
@@ -37,6 +37,7 @@ func (l *Lab) ChangedFiles() ([]string, error) {
 	}
 	lent := borrowed(l.Format, l.files)
 	ignored := []string{GuideFile, labfile.Incidents, labfile.Class, declared.Answers}
+	ignored = append(ignored, manifestsOf(original.files)...)
 	var changed []string
 	err = fs.WalkDir(original.files, ".", func(name string, entry fs.DirEntry, err error) error {
 		if name == implementFolder { // it is a lab of its own

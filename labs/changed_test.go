@@ -56,3 +56,23 @@ func TestOtherSealsAreNoChange(t *testing.T) {
 	require.NoError(t, os.WriteFile(name, []byte(strings.Replace(string(text), "rate: 200", "rate: 20", 1)), 0o600))
 	require.Equal(t, []string{FormatFile}, changed())
 }
+
+func TestTheManifestsForKubectlAreNoChange(t *testing.T) {
+	dir := t.TempDir()
+	_, err := InitForLearner(t.Context(), "sharded-redis", dir)
+	require.NoError(t, err)
+	changed := func() []string {
+		lab, err := Open(t.Context(), dir, Options{})
+		require.NoError(t, err)
+		files, err := lab.ChangedFiles()
+		require.NoError(t, err)
+		return files
+	}
+
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "kubernetes", "redis.yaml"), []byte("# mine\n"), 0o600))
+	require.Empty(t, changed())
+
+	require.NoError(t, os.RemoveAll(filepath.Join(dir, "kubernetes")))
+	require.NoError(t, os.Remove(filepath.Join(dir, "kustomization.yaml")))
+	require.Empty(t, changed(), "an earlier copy has no manifests")
+}

@@ -41,3 +41,14 @@ func TestTheMarkedCommandOfTheGuideRuns(t *testing.T) {
 	press(m, "N")
 	require.Contains(t, m.plain(), "▸  $ two")
 }
+
+func TestTheGuideOffersNoCommandForACluster(t *testing.T) {
+	m, c, _ := acting(t, synth.ShardedRedis())
+	m.services.Queue.Commander = shellCommander{c}
+	m.lab.Feed.Session.Guide = "# Shards\n\n## In Kubernetes\n\n    $ kubectl delete pod one\n\n## Do\n\n    $ two\n"
+	press(m, "7")
+	require.NotContains(t, m.plain(), "kubectl")
+
+	press(m, "enter")
+	require.Equal(t, "$ two", c.last())
+}

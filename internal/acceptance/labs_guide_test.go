@@ -12,6 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/guidetext"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
@@ -30,7 +31,7 @@ func beyondTheLesson(lab *labs.Lab) []string {
 func linesOf(guide string, wanted func(section string) bool) []string {
 	var lines []string
 	in, section := false, ""
-	for line := range strings.Lines(guide) {
+	for line := range strings.Lines(guidetext.Without(guide, guidetext.Cluster)) { // `make kubernetes-test` has those
 		line = strings.TrimRight(line, "\n")
 		switch {
 		case strings.HasPrefix(line, "```"):

@@ -158,11 +158,19 @@ func (ws *Workspace) ImageDestination(ctx context.Context) (string, error) {
 	return d.route.Name, cmp.Or(err, d.mismatch())
 }
 
-// LoadImages builds the images of ddsctl that a lab and its traffic client use, and copies them into a cluster.
+// LoadImages builds the images of ddsctl that a lab, its manifests and its traffic client use, and copies them into
+// a cluster.
 func (ws *Workspace) LoadImages(ctx context.Context, cluster *kubernetes.Client, lab *labs.Lab) error {
 	var d delivery
 	defer d.close()
-	return ws.load(ctx, &d, cluster, lab)
+
+	refs, err := lab.ManifestImages()
+	if err != nil {
+		return err
+	}
+	refs = append(refs, serviceImages(lab, 0)...)
+	slices.Sort(refs)
+	return ws.load(ctx, &d, cluster, slices.Compact(refs))
 }
 
 // provideImages is like LoadImages, but the cluster may already have the images. A failure is therefore only an error if
@@ -170,7 +178,7 @@ func (ws *Workspace) LoadImages(ctx context.Context, cluster *kubernetes.Client,
 func (ws *Workspace) provideImages(ctx context.Context, cluster *kubernetes.Client, lab *labs.Lab) error {
 	var d delivery
 	defer d.close()
-	err := ws.load(ctx, &d, cluster, lab)
+	err := ws.load(ctx, &d, cluster, serviceImages(lab, 0))
 	if err == nil || ctx.Err() != nil {
 		return ctx.Err()
 	}
@@ -193,8 +201,8 @@ func (ws *Workspace) warnWithHint(err error) {
 	ws.Warn(strings.TrimSpace(err.Error() + "\n" + hint.Of(err)))
 }
 
-// load opens a delivery, and sends a lab's images through it.
-func (ws *Workspace) load(ctx context.Context, d *delivery, cluster *kubernetes.Client, lab *labs.Lab) error {
+// load opens a delivery, and sends images and that of the helpers through it.
+func (ws *Workspace) load(ctx context.Context, d *delivery, cluster *kubernetes.Client, refs []string) error {
 	if err := d.open(ctx, cluster); err != nil {
 		return err
 	}
@@ -204,7 +212,7 @@ func (ws *Workspace) load(ctx context.Context, d *delivery, cluster *kubernetes.
 	progress := ws.Progress()
 	defer progress.Close()
 	var requests []supply.Request
-	for _, ref := range withHelper(serviceImages(lab, 0)) {
+	for _, ref := range withHelper(refs) {
 		requests = append(requests, supply.Request{Ref: ref})
 	}
 	local := supply.New(d.local, supply.Options{Address: d.local.Address()})

@@ -18,7 +18,7 @@ const handsOnSections = 24
 
 var excerpt = regexp.MustCompile("(?s)\n\\*\\*In Kubernetes,\\*\\* .*?\n```yaml\n(.*?)```\n")
 
-func TestEachHandsOnLabShowsAPartOfItsOwnKubernetesExport(t *testing.T) {
+func TestEachHandsOnLabWithoutManifestsShowsAPartOfItsKubernetesExport(t *testing.T) {
 	entries, err := labs.Catalogue()
 	require.NoError(t, err)
 	handsOn := 0
@@ -31,6 +31,10 @@ func TestEachHandsOnLabShowsAPartOfItsOwnKubernetesExport(t *testing.T) {
 		}
 		handsOn++
 		shown := excerpt.FindStringSubmatch(book)
+		if len(lab.Manifests()) > 0 {
+			require.Nil(t, shown, "%s has manifests of its own, which replace the excerpt", e.Slug)
+			continue
+		}
 		require.NotNil(t, shown, "%s shows nothing of its export", e.Slug)
 		require.Contains(t, book, "`ddsctl image load "+e.Slug+"`")
 		require.Contains(t, book, "`ddsctl lab export "+e.Slug+" --format kubernetes`")

@@ -11,7 +11,7 @@ import (
 // SectionKind is the part of a guide to which a section belongs.
 type SectionKind string
 
-// The kinds of sections. Except for Intro, Pattern, Code and Reading, an English heading contains the word.
+// The kinds of sections. Except for Intro, Pattern, Code, Cluster and Reading, an English heading contains the word.
 const (
 	Intro   SectionKind = "" // all that comes before the first section
 	Predict SectionKind = "predict"
@@ -21,6 +21,7 @@ const (
 	Why     SectionKind = "why"
 	Code    SectionKind = "code"
 	Book    SectionKind = "book"
+	Cluster SectionKind = "cluster" // steps with kubectl, which a lesson leaves out
 	Reading SectionKind = "reading"
 )
 
@@ -32,6 +33,9 @@ const TheCode = "The code"
 
 // ThePattern is the heading of the section that is generated together with the patterns page.
 const ThePattern = "The pattern, measured"
+
+// InKubernetes is the heading of the section that is done with kubectl and the lab's own manifests.
+const InKubernetes = "In Kubernetes"
 
 // Answers reports whether sections of the kind can answer the lab's questions.
 func (k SectionKind) Answers() bool {
@@ -62,6 +66,17 @@ func Sections(guide string) []Section {
 	return all
 }
 
+// Without returns a guide without the sections of one kind.
+func Without(guide string, kind SectionKind) string {
+	var rest strings.Builder
+	for _, s := range Sections(guide) {
+		if s.Kind != kind {
+			rest.WriteString(s.Heading + s.Text)
+		}
+	}
+	return rest.String()
+}
+
 // english matches a heading in English. The word do is also Portuguese, Polish and Czech.
 var english = regexp.MustCompile(`(?i)\b(predict|watch|why)\b|^## do\s*$`)
 
@@ -77,7 +92,7 @@ func byPosition(sections []Section) {
 		return
 	}
 	for i, s := range sections {
-		if !slices.Contains([]SectionKind{Pattern, Code, Book, Reading}, s.Kind) {
+		if !slices.Contains([]SectionKind{Pattern, Code, Book, Cluster, Reading}, s.Kind) {
 			sections[i].Kind = kinds[min(i, len(kinds)-1)]
 		}
 	}
@@ -90,6 +105,8 @@ func kindOf(heading string) SectionKind {
 		return Reading
 	case strings.EqualFold(title, TheCode):
 		return Code
+	case strings.EqualFold(title, InKubernetes):
+		return Cluster
 	case title == ThePattern:
 		return Pattern
 	}

@@ -174,6 +174,9 @@ func TestARecordingIsOutdatedByAllChangesExceptThoseOfWords(t *testing.T) {
 		{"answers.yaml", "This is the purpose of", "That is the purpose of", false},
 		{"incidents.yaml", "version: 1", "version: 1\nchanges: []", false},
 		{".DS_Store", "", "anything", false},
+		{"kubernetes/redis.yaml", "replicas: 3", "replicas: 4", false},
+		{"kustomization.yaml", "resources:", "namespace: mine\nresources:", false},
+		{"guide.md", "kubectl delete pod redis-3", "kubectl delete pod redis-2", false},
 	} {
 		t.Run(c.file+" "+c.new, func(t *testing.T) {
 			t.Parallel()

@@ -67,6 +67,10 @@ func fingerprintOf(content []byte) string {
 
 // dependsOn reports whether a file or folder of the lab can change the recording.
 func (s Subject) dependsOn(name string) bool {
+	if labs.IsManifest(name) {
+		return false
+	}
+
 	switch name {
 	case ".":
 		return true

@@ -12,6 +12,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
@@ -80,7 +81,7 @@ func onlyNamedByEachOther(files []string, texts map[string]string) []string {
 func (s Subject) texts(ctx context.Context) (map[string]string, error) {
 	files, texts := os.DirFS(s.Dir), map[string]string{}
 	err := fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || (!s.playsLesson() && !s.dependsOn(name)) {
+		if err != nil || entry.IsDir() || labs.IsManifest(name) || (!s.playsLesson() && !s.dependsOn(name)) {
 			return err
 		}
 

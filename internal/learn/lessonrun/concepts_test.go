@@ -121,7 +121,7 @@ func whileMeasuring(e format.Experiment) string {
 func TestTheFirstLabNeedsTenConceptsAtMost(t *testing.T) {
 	lab, pages := firstLesson(t)
 	// to the patterns page, and to Kubernetes
-	leadElsewhere := []guidetext.SectionKind{guidetext.Pattern, guidetext.Book}
+	leadElsewhere := []guidetext.SectionKind{guidetext.Pattern, guidetext.Book, guidetext.Cluster}
 	for _, s := range guidetext.Sections(lab.Guide()) {
 		if !slices.Contains(leadElsewhere, s.Kind) {
 			pages = append(pages, s.Text)

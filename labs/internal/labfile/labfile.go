@@ -21,6 +21,10 @@ const (
 	Class = ".class.json"
 	// Solution is the folder with the reference solution of a program or a design.
 	Solution = "solution"
+	// Manifests is the folder with a lab's hand-written manifests for Kubernetes.
+	Manifests = "kubernetes"
+	// Kustomization lists the manifests. It is beside their folder, because it cannot read files above itself.
+	Kustomization = "kustomization.yaml"
 )
 
 // Folder is a lab's folder, on disk or in the embedded catalogue.

@@ -8,6 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/ddsctl/ddsctl/labs/guidetext"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/tui/act"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
@@ -33,7 +34,9 @@ func New(env page.Env) page.Page { return &guide{Env: env, beside: panel.NewBoar
 // current returns the guide of the session, which can change with the lab's design.
 func (p *guide) current() *pane.Guide {
 	if markdown := p.Lab.Feed.Session.Guide; p.text == nil || markdown != p.markdown {
-		p.markdown, p.text = markdown, pane.NewGuide(markdown)
+		// Enter must not run kubectl, because the user's current context can be any cluster.
+		shown := guidetext.Without(markdown, guidetext.Cluster)
+		p.markdown, p.text = markdown, pane.NewGuide(shown)
 		p.text.Marks = true
 	}
 	return p.text

@@ -1,0 +1,16 @@
+# The lab in Kubernetes: `kubectl apply -k FOLDER`. This file is here because a kustomization cannot read files above it.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - kubernetes/cache.yaml
+  - kubernetes/app.yaml
+  - kubernetes/store.yaml
+  - kubernetes/client.yaml
+# Each name gets a hash of the files as a suffix, so applying a changed file starts a rolling update.
+configMapGenerator:
+  - name: twemproxy
+    files: [twemproxy.yml]
+  - name: app
+    files: [app.py, plumbing.py, serving.py]
+  - name: store
+    files: [store.py, serving.py]
