@@ -190,6 +190,7 @@ lesson:
       - {label: with three shards, given: 0.63, unit: "%"}
       - {label: with a dead shard, given: 0.42, unit: "%"}
     conclusion: After the ejection, no lookup fails. But the two shards have no more room than before, so the hit rate does not recover.
+    conclusion_if: [cache lookups that fail == 0, after its ejection < 0.5]
     view: lookups
     nodes: [twemproxy, cache-2]
     variant: eject
@@ -271,6 +272,7 @@ exercises:
           window: 3s
           within: 4s
         - text: readers request about 450 pages, all equally often
+          figure: pages in demand
           # The lookups of four seconds, without page 0, which the readiness probe requests. The highest number shows how many pages there are.
           # If all are equally popular, two lookups are for the same page once in that many times. memcached logs each set as a lookup too.
           command:
@@ -356,12 +358,15 @@ exercises:
       all: true
       checks:
         - text: the four shards together still have 8 MiB of space
+          figure: memory of the shards
           expect: max(stat:memory_limit_bytes) <= 8388608
           window: 2s
           within: 4s
         - text: a page still has 10,000 bytes
           file: {path: compose.yaml, match: '^[^#]*\b10000\b'}
         - text: the proxy sends lookups to the fourth shard
+          figure: lookups at cache-4
+          unit: /s
           expect: stat:gets_per_second{node=cache-4} > 10
           window: 2s
           within: 4s
