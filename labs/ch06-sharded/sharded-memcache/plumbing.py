@@ -18,15 +18,10 @@ from serving import Failure, Metric, Request, Server, read_bytes, read_headers, 
 
 CACHE_TIMEOUT = 0.25  # seconds
 STORE_TIMEOUT = 2
+DNS_TTL = 1
 MAX_IDLE = 128  # connections to each server
 
 Response = TypeVar("Response")
-
-
-@functools.lru_cache(maxsize=4)
-def _address_of(host: str, _second: int) -> str:
-    """Looks up a name. The result is reused within the same second."""
-    return socket.gethostbyname(host)
 
 
 class Pool:
@@ -36,6 +31,7 @@ class Pool:
         self.host, _, port = address.rpartition(":")
         self.port, self.timeout = int(port), timeout
         self.idle: deque[socket.socket] = deque()
+        self.ip, self.ip_expires = "", 0.0
 
     def exchange(self, request: bytes, read: Callable[[BufferedIOBase], Response]) -> Response:
         """Sends a request and returns its response, or raises ConnectionError."""
@@ -45,10 +41,15 @@ class Pool:
                     return self.use(connection, request, read)
                 except ConnectionError:
                     continue  # the server has closed it in the meantime
-            address = _address_of(self.host, int(time.monotonic())), self.port
-            return self.use(socket.create_connection(address, self.timeout), request, read)
+            return self.use(socket.create_connection((self.resolve(), self.port), self.timeout), request, read)
         except OSError as error:
             raise ConnectionError(f"no response from {self.host}: {error}") from None
+
+    def resolve(self) -> str:
+        if time.monotonic() > self.ip_expires:
+            self.ip = socket.gethostbyname(self.host)
+            self.ip_expires = time.monotonic() + DNS_TTL
+        return self.ip
 
     def take_idle(self) -> socket.socket | None:
         try:
