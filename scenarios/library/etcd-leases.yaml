@@ -2,6 +2,7 @@ version: 1
 title: The owner of a lease is cut off
 summary: The owner stops by its own clock before its lease expires. So there is never more than one owner, and for about a second there is none.
 lab: etcd-leases
+variant: careful
 phases:
   - {name: steady, for: 6s}
   - name: cut_off

@@ -69,7 +69,6 @@ type Contender struct {
 
 	mu      sync.Mutex
 	figures Figures
-	renewed time.Time // when the owner asked for the last renewal that succeeded
 }
 
 // Time limits of single steps.
@@ -101,13 +100,6 @@ func (c *Contender) Figures() Figures {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.figures
-}
-
-// leaseLeft returns the fraction of its lease that the owner has left by its own clock. It is 0 once that has run out.
-func (c *Contender) leaseLeft() float64 {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return max(1-time.Since(c.renewed).Seconds()/c.options.TTL.Seconds(), 0)
 }
 
 func (c *Contender) count(f func(*Figures)) {

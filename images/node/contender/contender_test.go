@@ -223,7 +223,6 @@ func TestItTellsWhatItDid(t *testing.T) {
 	require.NoError(t, json.Unmarshal([]byte(page("/status")), &f))
 	require.True(t, f.Holds)
 	require.Contains(t, page("/metrics"), "contender_holds 1")
-	require.Regexp(t, `contender_lease_left 0\.\d`, page("/metrics"))
 	require.Equal(t, "ok", strings.TrimSpace(page("/healthz")))
 	require.NotZero(t, v.Summary().Uses)
 
@@ -233,24 +232,4 @@ func TestItTellsWhatItDid(t *testing.T) {
 	require.NoError(t, fenced(t.Context(), "b", 9))
 	require.ErrorIs(t, fenced(t.Context(), "a", 5), ErrFenced)
 	require.Error(t, fenced(t.Context(), "", 5))
-}
-
-func TestTheStatusShowsTheOutageThatAnOwnerOutlasts(t *testing.T) {
-	for giveUp, want := range map[time.Duration]string{
-		0: "6000", time.Second: "0", 5500 * time.Millisecond: "2500", 20 * time.Second: "6000",
-	} {
-		page := httptest.NewRecorder()
-		c := New(Options{TTL: 9 * time.Second, GiveUp: giveUp})
-		c.Handler().ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/status", nil))
-		require.Contains(t, page.Body.String(), `"lease_ms":9000,"outage_ms":`+want+",")
-	}
-}
-
-func TestTheStatusShowsTheMarginOfTheLeaseThatEtcdGrants(t *testing.T) {
-	for giveUp, want := range map[time.Duration]string{0: "0", 7500 * time.Millisecond: "500", 9 * time.Second: "0"} {
-		page := httptest.NewRecorder()
-		c := New(Options{TTL: 8900 * time.Millisecond, GiveUp: giveUp})
-		c.Handler().ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/status", nil))
-		require.Contains(t, page.Body.String(), `"margin_ms":`+want+"}")
-	}
 }

@@ -25,7 +25,6 @@ func (c *Contender) own(ctx context.Context, client *clientv3.Client, held lease
 	c.count(func(f *Figures) {
 		f.Holds, f.Token, f.Named = true, held.token, held.named
 		f.Won++
-		c.renewed = held.asked
 	})
 	r := newRenewer(o, held)
 	defer r.close()
@@ -76,10 +75,7 @@ func (c *Contender) actAsOwner(
 // renew runs a round of the renewer, and counts its renewals.
 func (c *Contender) renew(ctx context.Context, r *renewer) error {
 	err := r.round(ctx)
-	c.count(func(f *Figures) {
-		f.Renewals += r.taken()
-		c.renewed = r.asked
-	})
+	c.count(func(f *Figures) { f.Renewals += r.taken() })
 	return err
 }
 

@@ -122,7 +122,7 @@ func TestAProcessIDIsNamedAndHasNoBar(t *testing.T) {
 	assert.NotContains(t, drawn, "▇")
 }
 
-// The learner chooses the owner that is cut off, so no contender's row can stand for it.
+// Either of two contenders can be the next owner, so no contender's row can stand for the split brain.
 func TestTheMarkOfAnOwnerWithoutAClockIsOnNoBystander(t *testing.T) {
-	assert.Regexp(t, `(?m)^▶vault .* stale owner$`, lessonOf(t, "etcd-leases").held(t, "without-a-clock"))
+	assert.Regexp(t, `(?m)^▶vault .* stale owner$`, lessonOf(t, "etcd-leases").held(t, "Owners without a clock"))
 }

@@ -48,7 +48,7 @@ func TestOnlyTheSettingsOfTasksMayChange(t *testing.T) {
 		"a decoy": {"retry-storm", "shop.yaml", "attempts: 3", "attempts: 3, budget: 0.1, path: /never",
 			"calls.stock.path in shop.yaml"},
 		"a removed setting": {"retry-storm", "shop.yaml", "attempts: 3, ", "", "calls.stock.attempts in shop.yaml"},
-		"the flag":          {"etcd-leases", composeFile, "--ttl, 3s", "--ttl=6s", ""},
+		"the flag":          {"etcd-cluster", composeFile, `--election-timeout, "3000"`, "--election-timeout=2000", ""},
 		"another spelling":  {"etcd-locks", composeFile, "--ttl, 3s", "--ttl=3s", ""},
 		"another flag": {"signup-flow", composeFile, "http://accounts:8080", "http://mail:8080",
 			"services.profiles.command.--post in compose.yaml"},

@@ -47,12 +47,14 @@ func TestEveryVariantChangesLinesAndEveryServiceHasFiles(t *testing.T) {
 
 func TestAnOverlayIsComparedAfterItWasMerged(t *testing.T) {
 	var want []trylist.Line
-	for _, node := range []string{"contender-1", "contender-2", "contender-3"} {
+	for _, node := range []string{"etcd-1", "etcd-2", "etcd-3"} {
+		command := "command: node etcd --name " + node + " --initial-cluster " +
+			"etcd-1=http://etcd-1:2380,etcd-2=http://etcd-2:2380,etcd-3=http://etcd-3:2380 --heartbeat-interval "
 		want = append(want,
-			trylist.Line{Where: node, Text: "command: node contender --ttl 3s --give-up 2500ms"},
-			trylist.Line{Where: node, Text: "command: node contender --ttl 3s", Added: true})
+			trylist.Line{Where: node, Text: command + "300 --election-timeout 3000"},
+			trylist.Line{Where: node, Text: command + "100 --election-timeout 1000", Added: true})
 	}
-	require.Equal(t, want, diff(open(t, "etcd-leases", "").Definition, open(t, "etcd-leases", "trusting").Definition))
+	require.Equal(t, want, diff(open(t, "etcd-cluster", "").Definition, open(t, "etcd-cluster", "fast").Definition))
 }
 
 func TestAnotherRateOrBodyIsAChangedLine(t *testing.T) {
@@ -71,8 +73,7 @@ func TestAnotherRateOrBodyIsAChangedLine(t *testing.T) {
 func TestTheFilesOfAServiceAreThoseThatRun(t *testing.T) {
 	require.Equal(t, []string{"twemproxy.yml", "compose.yaml"}, open(t, "sharded-redis", "").Files("twemproxy"))
 	require.Equal(t, "twemproxy-eject.yml", open(t, "sharded-redis", "eject").Files("twemproxy")[0])
-	require.Equal(t, []string{"compose.trusting.yaml", "compose.yaml"},
-		open(t, "etcd-leases", "trusting").Files("contender-1"))
+	require.Equal(t, []string{"compose.fast.yaml", "compose.yaml"}, open(t, "etcd-cluster", "fast").Files("etcd-1"))
 	require.Empty(t, open(t, "sharded-redis", "").Files("client"))
 	require.Equal(t, 6, lineOf("db", []byte("services:\n  # first\n  web:\n    depends_on:\n      db: {}\n  db:\n")))
 }

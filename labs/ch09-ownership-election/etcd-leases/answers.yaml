@@ -21,57 +21,40 @@ etcd-away:
     To the owner, "etcd is dead" looks the same as "I am cut off, and the others are not". In the second case it would be wrong to
     continue. So it stops, although nobody else can take over: it gives up availability for safety.
 
-    etcd has stored the lease on disk. When it is back, it cannot know how long it was down, so the lease starts again with its full TTL.
-    Only after that has expired does another contender get the vault.
+    etcd has stored the lease on disk. When it is back, it cannot know how long it was down, so the lease starts again with its full TTL,
+    plus a second for an election. Only after that has expired does another contender get the vault.
 
 without-a-clock:
   solution:
-    commands:
-      - &take ddsctl lab exec vault /ddsctl node contender take contender-1
-      - ddsctl fault inject cut 'contender-1<->etcd'
+    about: The owner notes when it sent the last renewal that succeeded, and stops half a second before that lease can end.
+    variant: careful
   wrong:
-    - about: a contender that does not own the vault is cut off
-      commands: [*take, "ddsctl fault inject cut 'contender-2<->etcd'"]
-      fails: two owners
-    - about: the owner is paused, and learns the truth as soon as it continues
-      commands: [*take, sleep 1, ddsctl fault inject pause contender-1 --for 5s, sleep 8]
-      fails: keeps using the vault
-    - about: the lock is deleted by hand, so no lease expires
-      commands: [*take, ddsctl lab exec etcd /ddsctl node etcd-client del locks/vault/owner, sleep 3]
-      fails: renew its lease
-      undo: [ddsctl lab restart etcd-leases contender-1]
+    - about: the owner counts from the response
+      variant: careful
+      edits: [{file: owner.py, old: renewed = sent, new: renewed = time.monotonic()}]
+      fails: stops at least 0.5 s before
+    - about: the owner's loop never sees the renewals
+      variant: careful
+      edits: [{file: owner.py, old: "        nonlocal renewed\n", new: ""}]
+      fails: works until the last second
   explanation: |
-    The old owner keeps using the vault for as long as it is cut off, and so does the new one. Only etcd could tell the old owner that it
-    has lost the lease, and it cannot reach it.
-
     A lease is a promise with two sides. The service gives the resource to nobody else before the lease has expired, *and the owner stops
     before it has expired*, by its own clock, without being told. One half is worth nothing without the other.
 
+    The owner counts from the moment when it *sent* the request, because etcd cannot have started the TTL earlier. A response proves that
+    the renewal worked, but not when. The clock is `time.monotonic()`, because the time of day can be set back.
+
 longer-lease:
   solution:
-    edits: [{file: compose.yaml, old: &lease "--ttl, 3s, --give-up, 2500ms", new: "--ttl, 8s, --give-up, 7s"}]
+    edits: [{file: owner.py, old: TTL = 3, new: TTL = 8}]
   wrong:
-    - about: no safety margin
-      edits: [{file: compose.yaml, old: *lease, new: "--ttl, 8s, --give-up, 8s"}]
-      fails: gives up at least 500 ms early
-    - about: an owner that outlasts its lease
-      edits: [{file: compose.yaml, old: *lease, new: "--ttl, 8s, --give-up, 20s"}]
-      fails: gives up at least 500 ms early
     - about: a lease that survives only an outage right after a renewal
-      edits: [{file: compose.yaml, old: *lease, new: "--ttl, 5s, --give-up, 4500ms"}]
+      edits: [{file: owner.py, old: TTL = 3, new: TTL = 5}]
       fails: just before a renewal
-    - about: a long lease whose owner gives up too soon after a renewal is due
-      edits: [{file: compose.yaml, old: *lease, new: "--ttl, 9s, --give-up, 5900ms"}]
-      fails: just before a renewal
-    - about: one contender has a lease of a minute
-      edits:
-        - {file: compose.yaml, old: *lease, new: "--ttl, 8s, --give-up, 7s"}
-        - {file: compose.yaml, old: "hostname: contender-3", new: "hostname: contender-3, command: [node, contender, --ttl, 60s, --give-up, 50s]"}
-      fails: dies just after a renewal
   explanation: |
-    With `--ttl 8s` and `--give-up 7s`, the owner has more than four seconds left when the outage starts, and can renew in time. That has a
-    price: after a crash, the vault is unused for up to 8.5 seconds instead of 3.5. No TTL is right for both. It depends on which
-    happens more often, and on what it costs.
+    With a TTL of 8 s, the owner has more than four seconds left when the outage starts, and can renew in time. That has a price: after a
+    crash, the vault is unused for up to 8.5 seconds instead of 3.5. No TTL is right for both. It depends on which happens more often, and
+    on what it costs.
 
     A longer lease also needs fewer renewals: one every 2.7 s instead of one per second. With ten thousand owners, the renewals are etcd's
     main load.

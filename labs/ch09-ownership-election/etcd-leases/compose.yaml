@@ -1,4 +1,4 @@
-# Three contenders that want to own the same vault. The owner renews its lease, and watches its own clock. Start it with
+# Three contenders that want to own the same vault. Each runs owner.py, and the owner renews its lease. Start it with
 # `ddsctl lab up etcd-leases`, or with `docker compose up` after `ddsctl image build` has built the images.
 name: etcd-leases
 
@@ -15,12 +15,15 @@ x-node: &node
 
 x-contender: &contender
   <<: *node
-  command: [node, contender, --ttl, 3s, --give-up, 2500ms]
-  healthcheck: &alive
-    test: [CMD, /ddsctl, node, fetch, "http://127.0.0.1:8080/healthz"]
-    interval: 5s
-    timeout: 10s
-    retries: 12
+  image: ddsctl/python
+  init: true
+  command: [python3, /app/owner.py]
+  stop_signal: SIGTERM
+  configs:
+    - {source: owner, target: /app/owner.py}
+    - {source: plumbing, target: /app/plumbing.py}
+    - {source: check, target: /app/check.py}
+  mem_limit: 128m
   depends_on:
     etcd: {condition: service_healthy}
     vault: {condition: service_healthy}
@@ -42,11 +45,20 @@ services:
     <<: *node
     command: [node, vault]
     ports: ["127.0.0.1:20921:8080"]
-    healthcheck: *alive
+    healthcheck:
+      test: [CMD, /ddsctl, node, fetch, "http://127.0.0.1:8080/healthz"]
+      interval: 5s
+      timeout: 10s
+      retries: 12
 
   contender-1: {<<: *contender, hostname: contender-1}
   contender-2: {<<: *contender, hostname: contender-2}
   contender-3: {<<: *contender, hostname: contender-3}
+
+configs:
+  owner: {file: ./owner.py}
+  plumbing: {file: ./plumbing.py}
+  check: {file: ./check.py}
 
 volumes:
   etcd: {}

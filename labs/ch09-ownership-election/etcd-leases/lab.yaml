@@ -4,7 +4,9 @@ chapter: 9
 pattern: ownership election
 section: "Hands On: Implementing Leases in etcd"
 terms: [lease, TTL, keep-alive, failover, network partition, split brain, clock drift, etcd]
-summary: An owner keeps a resource for as long as it can renew its lease. You cut it off from etcd, measure the failover, choose a TTL, and see what happens if an owner ignores its clock.
+summary: An owner keeps a resource for as long as it can renew its lease. You cut it off from etcd, measure the failover, change its loop so that it stops before its lease ends, and choose a TTL.
+
+cluster: A cluster has no `ddsctl lab shell`, so skip the commands that use it.
 
 services:
   etcd: {kind: etcd, role: lock service}
@@ -33,7 +35,6 @@ workloads:
   - name: onlookers
     target: http://vault:8080/owners
     arrival: {process: poisson, rate: 10}
-    connections: 2
     timeout: 2s
 
 urls:
@@ -69,17 +70,18 @@ experiments:
       window: 15s
       worth: Both wait for a dead owner's lease. But with a clock, work also stops while etcd is down. Worth it if two owners are worse than none.
     designs:
-      - {label: no clock, variant: trusting}
+      - label: no clock
       - label: watch the clock
+        variant: careful
         should: help
         costs: more
         why: The owner stops 2.5 s after its last renewal, before its lease expires.
 
 try:
-  - run: ddsctl fault inject cut "$(ddsctl lab exec etcd /ddsctl node etcd-client get locks/vault/owner --print-value-only)<->etcd" --for 12s
+  - run: ddsctl fault inject cut "$(ddsctl lab shell -- etcdctl get locks/vault/owner --print-value-only)<->etcd" --for 12s
     about: for 12 s, it cannot renew its lease, but can still reach the vault
   - label: kill the owner
-    run: ddsctl fault inject kill "$(ddsctl lab exec etcd /ddsctl node etcd-client get locks/vault/owner --print-value-only)" --for 12s
+    run: ddsctl fault inject kill "$(ddsctl lab shell -- etcdctl get locks/vault/owner --print-value-only)" --for 12s
     about: the next owner has to wait until the lease expires
   - label: list the last owners
     run: curl -s http://127.0.0.1:20921/owners.txt | grep -E '^(NAME|contender)' | { read -r header; echo "$header"; tail -n 3; }
@@ -89,9 +91,9 @@ try:
     about: the contenders and the vault stay healthy
 
 variants:
-  trusting:
-    about: an owner ignores its clock, and stops only when etcd tells it to
-    compose: compose.trusting.yaml
+  careful:
+    about: an owner stops by its own clock, half a second before its lease ends
+    files: {owner.py: owner_careful.py}
 
 views:
   - name: owners
@@ -125,6 +127,7 @@ views:
 
 lesson:
   - show: An owner that renews
+    code: The owner's loop
     view: owners
     claims:
       - {text: the vault's latest user is contender-1, prints: '\ncontender-1 [^\n]*$'}
@@ -133,6 +136,23 @@ lesson:
       - text: its renewals per second
         expect: "avg(stat:contender_renewals_total_per_second{node=contender-1}) > 0.6"
         and: "avg(stat:contender_renewals_total_per_second{node=contender-1}) < 1.4"
+  - show: Owners without a clock
+    view: owners
+    needs:
+      - &own {run: {node: vault, run: [/ddsctl, node, contender, take, contender-1], timeout: 40s}}
+      - &reset {run: {node: vault, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/reset"]}}
+      - wait: 2500ms # until the view has shown the owner
+    claims:
+      - {text: the old owner has used the vault after the new one began, prints: '(?m)^stale +[1-9]'}
+      - {text: contenders that believe they own the vault, expect: "last(stat:contender_holds) == 2"}
+    window: 1s
+    moment:
+      before: ["stat:contender_holds{node=contender-1} == 1"]
+      when: ["stat:contender_holds == 2", "stat:vault_last_use_seconds{outcome=stale} < 2"]
+      window: 1s
+      mark: vault
+      main: true
+      text: "Split brain: the partitioned owner ignores its clock, and keeps using the vault after another contender has the lease."
   - exercise: cut-off
     question: The owner of a lease is cut off from etcd. For how long is the vault unused?
     quantity: time in which nobody uses the vault
@@ -146,40 +166,48 @@ lesson:
       window: 1s
       mark: vault
       text: The owner keeps working for most of its lease. The vault is unused only from when it gives up until etcd notices the expiry.
-  - exercise: without-a-clock
-    view: owners
-    moment:
-      when: ["stat:contender_holds == 2", "stat:vault_last_use_seconds{outcome=stale} < 2"]
-      mark: vault
-      text: "Split brain: the partitioned owner ignores its clock, and keeps using the vault after another contender has the lease."
   - exercise: etcd-away
-    answered_by: none
+    answered_by: Without etcd
   - show: Without etcd
-    experiment: split-brain
-    conclusion: An owner that watches its clock never overlaps with the next one. In return, no work gets done without etcd.
+    variant: careful
     view: owners
     needs:
-      - &own {run: {node: vault, run: [/ddsctl, node, contender, take, contender-1], timeout: 40s}}
-      - &reset {run: {node: vault, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/reset"]}}
-      - wait: 5s # until the view has shown the new owner
+      - *own
+      - *reset
+      - wait: 2500ms # until the view has shown the owner
     claims:
-      - {text: the owner gave up by its own clock, prints: no renewal was answered}
-      - {text: contenders that believe they own the vault, expect: "max(stat:contender_holds) == 0"}
-      - {text: uses of the vault per second, expect: "last(stat:vault_uses_total_per_second{node=vault}) == 0"}
-    window: 2s
+      - {text: the owner gave up by its own clock, prints: 'no renewal was answered in time\s+does not own the lock any more\s+etcd does not respond'}
+      - {text: etcd came back with the old lock, prints: 'the lock still belongs to contender-1'}
+      - {text: that lock kept the others waiting for seconds, prints: 'that lock ended ([2-9]|\d\d)\.\d s after'}
+    quantity: how long the old lock outlives etcd's return
+    readings:
+      - {label: lease duration, given: 3, unit: s}
+      - {label: vault still unused, match: 'that lock ended (\S+) s after', unit: s}
+    conclusion: The owner has given up, but etcd comes back with its lease, and restarts the TTL. Nobody can take over until that has expired.
     moment:
       before: ["stat:contender_holds{node=contender-1} == 1"]
       when: ["stat:contender_holds == 0", "state{node=etcd, state=down} == 1"]
+      window: 1s
       mark: vault
-      main: true
       text: Without etcd, the owner has given up, and nobody else can take over.
+  - exercise: without-a-clock
+    fixes: Owners without a clock
+    experiment: split-brain
+    conclusion: An owner that watches its clock stops before the next one begins. In return, no work gets done without etcd.
+    code: The owner's side of the lease
+    view: owners
+    moment:
+      after: ["faults{kind=cut} > 0", "stat:contender_holds{node=contender-1} == 1"]
+      when: ["stat:contender_holds{node=contender-1} == 0", "stat:contender_holds == 1"]
+      window: 1s
+      mark: vault
+      text: The owner that is cut off has stopped by itself, and only the next one uses the vault.
   - exercise: longer-lease
     quantity: longest outage that the owner survives
     baseline: a lease of 3 s
-    given: 1500
+    given: 1100
     result: {check: 3, label: a lease of 8 s, unit: ms}
     conclusion: The longer lease outlasts an outage of three seconds. The price is a slower takeover when the owner really dies.
-    code: The owner's side of the lease
     view: owners
     moment:
       before: ["stat:contender_holds{node=contender-1} == 1"]
@@ -194,10 +222,11 @@ exercises:
   - id: cut-off
     title: The owner is cut off
     points: 2
+    variant: careful
     text: |
-      `contender-1` owns the vault. Then a *network partition* cuts it off from etcd: both keep running, but no message gets through. It can
-      still reach the vault. Its lease expires 3 s after its last renewal. The contender itself gives up 2.5 s after it sent that renewal.
-      For how many milliseconds does nobody use the vault?
+      In the variant `careful`, an owner watches its own clock. `contender-1` owns the vault. Then a network partition cuts it off from etcd,
+      but it can still reach the vault. Its lease expires 3 s after its last renewal. The contender itself gives up 2.5 s after it sent that
+      renewal. For how many milliseconds does nobody use the vault?
 
       The check cuts the link and asks the vault.
     predict:
@@ -227,7 +256,7 @@ exercises:
   - id: etcd-away
     title: The lock service is down
     text: |
-      etcd is killed, and comes back after a minute with its keys and leases. An owner gives up after 2.5 s without a renewal, and only a
+      etcd is killed, and comes back a while later with its keys and leases. An owner gives up after 2.5 s without a renewal, and only a
       running etcd counts down a lease's 3 s. The owner and the vault are fine, and can talk to each other. What happens?
     predict:
       choices:
@@ -237,105 +266,83 @@ exercises:
         - {key: d, text: "nobody uses the vault, but it has an owner as soon as etcd is back"}
     hints:
       - text: Can the owner tell whether etcd is dead or just unreachable from here?
-      - text: "Try it: `ddsctl fault inject kill etcd --for 15s`, and look at the contenders' logs."
+      - text: "Try it in the variant `careful`: `ddsctl fault inject kill etcd --for 15s`, and look at the contenders' logs."
         cost: 1
 
   - id: without-a-clock
-    title: An owner without a clock
+    title: Stop before the lease ends
     points: 2
     needs: [cut-off]
-    variant: trusting
     text: |
-      In the variant `trusting` (`ddsctl lab up etcd-leases --variant trusting`), an owner believes that it owns the vault until it is told
-      otherwise. Make two contenders believe that they own the vault, and keep using it at the same time. This is called *split brain*. Use
-      a network fault: one is enough. Leave it in place for the check.
+      The owner in `owner.py` stops only when etcd tells it to. Make a copy of the lab (`ddsctl lab init etcd-leases ./my-etcd-leases`), and
+      change `own` so that it also returns by its own clock. Then apply the change (`ddsctl lab apply ./my-etcd-leases`).
 
-      `ddsctl fault inject --help` lists the kinds of faults. `curl -s http://127.0.0.1:20921/owners.txt` shows the current owner in its
-      last line.
-    do:
+      - The owner must not use the vault in the last 0.5 s of its lease.
+      - It must keep working while more than 1 s is left, even if a renewal fails.
+
+      etcd starts the TTL when it receives `grant` or `keep_alive`. Its responses can be slow, and the machine's time of day can jump.
+    edit:
+      files: [owner.py]
       all: true
       checks:
-        - text: the vault has accepted two owners at the same time
-          history: {model: lock, verdict: fails, counts: {overlaps: {min: 1}}, command: &kept {node: vault, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/history"]}}
-          within: 6s
-        - text: the old owner keeps using the vault
-          expect: increase(stat:vault_stale{node=vault}) >= 1
-          window: 2s
-          within: 4s
-        - text: two contenders still believe that they own it
-          expect: last(stat:contender_holds) >= 2
-          window: 2s
-          within: 4s
-        # An owner renews its lease once per second, or less often on a busy machine.
-        - text: only one of them can still renew its lease
-          expect: avg(stat:contender_renewals_total_per_second) < 1.25
-          window: 6s
+        - &stops
+          text: the owner stops at least 0.5 s before its lease ends
+          command: {node: contender-1, run: [python3, /app/check.py, stops], timeout: 30s}
+        - &works
+          text: it renews after a third of the TTL, and works until the last second of its lease
+          command: {node: contender-1, run: [python3, /app/check.py, works], timeout: 30s}
+        - text: a real owner that is cut off stops before the next one begins
+          steps:
+            - *own
+            - *reset
+            - *used
+            - inject: [cut, "contender-1<->etcd"]
+            - run: {node: vault, run: [/ddsctl, node, fetch, --until, "contender-[23]", --timeout, 15s, "http://127.0.0.1:8080/owners"], timeout: 20s}
+            - wait: 2s # in which the old owner must stay away
+          history: {model: lock, counts: {holders: {min: 2}}, command: &kept {node: vault, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/history"]}}
     hints:
-      - text: What would tell the owner that it has lost the vault? Prevent that message.
-      - text: Run `ddsctl lab exec vault /ddsctl node contender take contender-1`, and then `ddsctl fault inject cut 'contender-1<->etcd'`.
+      - text: The owner cannot know when etcd received a request. What is the earliest moment at which that can have happened?
+      - text: Read `time.monotonic()` before `grant`, and before each `keep_alive`. Keep that time only if the request succeeds. To assign a variable of `own` inside `renew`, declare it `nonlocal` there.
+      - text: |
+          Put `renewed = time.monotonic()` above `grant`. In `renew`, declare `nonlocal renewed`, put `sent = time.monotonic()` above `try`,
+          and set `renewed = sent` if `keep_alive` returns True. Put this above `use_vault()`:
+
+          ```python
+          if time.monotonic() - renewed >= TTL - 0.5:
+              return
+          ```
         cost: 1
 
   - id: longer-lease
     title: A lease that survives an outage
     points: 3
-    needs: [cut-off]
+    needs: [without-a-clock]
     text: |
       Now and then, the network between the contenders and etcd fails for three seconds. Each time, the vault changes its owner, which is
-      expensive. Choose a lease that survives such an outage, whenever it starts. The owner renews it after a third of its TTL.
+      expensive. Choose a lease that survives such an outage, whenever it starts. It must stay below 10 s, because the others have to wait
+      that long if the owner dies. The owner must still renew after a third of the TTL, and stop in time.
 
-      Make a copy of the lab (`ddsctl lab init etcd-leases ./my-etcd-leases`), change only `--ttl` and `--give-up` in its `compose.yaml`, and apply
-      it (`ddsctl lab apply ./my-etcd-leases`).
+      Change `TTL` in the `owner.py` of your copy, and apply the change (`ddsctl lab apply ./my-etcd-leases`).
     edit:
+      files: [owner.py]
       all: true
-      files: [compose.yaml]
-      settings: [services.*.command.--ttl, services.*.command.--give-up]
       checks:
-        - text: each contender gives up at least 500 ms early, in case its clock is slow or its last use is late
-          steps:
-            - run: &margin {node: contender-1, run: &status [/ddsctl, node, fetch, "http://127.0.0.1:8080/status"], match: '"margin_ms":(\d+)', number: {min: 500}}
-            - run: {<<: *margin, node: contender-2}
-          command: {<<: *margin, node: contender-3}
-        - text: the contenders choose when to renew, which is after a third of the lease
-          file: {path: compose.yaml, match: '^[^#]*--renew\b', absent: true}
-        # The faults below hit only one owner, and cannot choose the worst moment.
-        - text: each contender also outlasts an outage of 3000 ms that starts just before a renewal
-          steps:
-            - run: &outage {node: contender-1, run: *status, match: '"outage_ms":(\d+)', number: {min: 3001}}
-            - run: {<<: *outage, node: contender-2}
-          command: {<<: *outage, node: contender-3}
-        - text: each lease is shorter than 10000 ms, in case its owner dies just after a renewal
-          steps:
-            - run: &lease {node: contender-1, run: *status, match: '"lease_ms":(\d+)', number: {max: 9999}}
-            - run: {<<: *lease, node: contender-2}
-          command: {<<: *lease, node: contender-3}
-        - text: an outage of three seconds changes nothing, and there is only one owner
+        - {<<: *stops, text: "the lease is shorter than 10 s, and the owner stops at least 0.5 s before it ends"}
+        - *works
+        # The fault below cannot choose the worst moment.
+        - text: it outlasts an outage of 3 s that starts just before a renewal
+          command: {node: contender-1, run: [python3, /app/check.py, outlasts], timeout: 30s, match: 'outage of (\d+) ms', number: {min: 3001}}
+        - text: a real outage of three seconds changes nothing, and there is only one owner
           steps:
             - *own
             - *reset
-            - wait: 5s # until the view has shown the new owner
+            - wait: 3s # until the view has shown the new owner
             - inject: [cut, "contender-1<->etcd"]
             - wait: 3s
             - heal: true
             - wait: 5s
           history: {model: lock, counts: {holders: {min: 1, max: 1}}, command: *kept}
-          weight: 2
-        - text: if the owner dies, the next one takes over within ten seconds
-          steps:
-            - *own
-            - *reset
-            - *used
-            - inject: [kill, contender-1]
-          command: {<<: *gap, number: {min: 100, max: 10000}}
-        - text: if the owner is cut off for good, it stops before the next one begins
-          steps:
-            - *own
-            - *reset
-            - *used
-            - inject: [cut, "contender-1<->etcd"]
-            - run: {node: vault, run: [/ddsctl, node, fetch, --until, "contender-[23]", --timeout, 60s, "http://127.0.0.1:8080/owners"], timeout: 65s}
-            - wait: 500ms
-          history: {model: lock, counts: {holders: {min: 2}}, command: *kept}
     hints:
-      - text: When the outage starts, the last renewal can be as old as a third of the TTL. When it ends, the owner needs a moment to get through again.
-      - text: Use `--ttl, 8s, --give-up, 7s`.
+      - text: When the outage starts, the last renewal can be as old as a third of the TTL. When it ends, the owner can need another second to get through.
+      - text: Use `TTL = 8`, and compute the moment at which the owner stops from `TTL`.
         cost: 2

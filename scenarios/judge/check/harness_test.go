@@ -44,6 +44,7 @@ func TestTheVariantOfAProgramHasTheSolutionOfItsTask(t *testing.T) {
 		counterTask: "compare", fencingTask: "fencing", scalerTask: "little", mailerTask: "careful",
 		{"signup-flow", "in-order"}: "careful", budgetTask: "budget", backoffTask: "gentle", bulkheadTask: "bulkhead",
 		deadlineTask: "deadline", loginTask: "careful", invalidationTask: "invalidate", scatterTask: "hedged",
+		clockTask: "careful",
 	} {
 		lab, ex := task.open(t)
 		text, err := lab.File(lab.Format.Variants[variant].Files[programsOf(ex)[0]])
