@@ -167,6 +167,7 @@ lesson:
       mark: vault
       text: The owner keeps working for most of its lease. The vault is unused only from when it gives up until etcd notices the expiry.
   - exercise: etcd-away
+    question: etcd is killed, and comes back later. Who uses the vault meanwhile, and afterwards?
     answered_by: Without etcd
   - show: Without etcd
     variant: careful
