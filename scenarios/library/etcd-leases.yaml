@@ -4,7 +4,10 @@ summary: The owner stops by its own clock before its lease expires. So there is 
 lab: etcd-leases
 variant: careful
 phases:
-  - {name: steady, for: 6s}
+  - name: steady
+    for: 6s
+    steps: # forget the stale uses of an earlier split brain, well before they are measured
+      - run: {node: vault, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/reset"]}
   - name: cut_off
     for: 16s
     steps:

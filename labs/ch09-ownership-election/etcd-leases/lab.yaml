@@ -185,6 +185,7 @@ lesson:
       - {label: lease duration, given: 3, unit: s}
       - {label: vault still unused, match: 'that lock ended (\S+) s after', unit: s}
     conclusion: The owner has given up, but etcd comes back with its lease, and restarts the TTL. Nobody can take over until that has expired.
+    conclusion_if: [vault still unused >= lease duration]
     moment:
       before: ["stat:contender_holds{node=contender-1} == 1"]
       when: ["stat:contender_holds == 0", "state{node=etcd, state=down} == 1"]
@@ -209,6 +210,7 @@ lesson:
     given: 1100
     result: {check: 3, label: a lease of 8 s, unit: ms}
     conclusion: The longer lease outlasts an outage of three seconds. The price is a slower takeover when the owner really dies.
+    conclusion_if: [measured > 3000]
     view: owners
     moment:
       before: ["stat:contender_holds{node=contender-1} == 1"]
