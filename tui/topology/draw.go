@@ -293,6 +293,8 @@ func drawTopic(b cell.Region, it *item) {
 	}
 	if t.lag >= 0 {
 		lag = "lag " + numfmt.Count(t.lag)
+	} else if t.reported {
+		lag = "lag ?"
 	}
 	if b.H < 3 {
 		used := b.Text(0, 0, topicPrefix+" "+cell.Middle(t.name, b.W-aroundName), style.With(cell.Bold), b.W)

@@ -109,6 +109,26 @@ func TestThePictureFollowsTheMessages(t *testing.T) {
 	require.Equal(t, before, places(m, v))
 }
 
+func TestATopicHasNoLagWhileItsBrokersCannotReportIt(t *testing.T) {
+	lab, m, v := watched(synth.SignupFlow(), 3)
+	frameWith := func(stats map[string]float64) string {
+		s := lab.Next()
+		for i := range s.Nodes {
+			s.Nodes[i].Stats = stats
+		}
+		m.Update(s)
+		return draw(v, wide, high, still)
+	}
+	known := map[string]float64{"lag:choices": 7, "lag:sign-ups": 0}
+	require.Contains(t, frameWith(known), "lag 0")
+
+	unknown := frameWith(nil)
+	require.Equal(t, 2, strings.Count(unknown, "lag ?"), unknown)
+	require.NotContains(t, unknown, "lag 0")
+
+	require.NotContains(t, frameWith(known), "lag ?")
+}
+
 // This is the pipeline of the lab event-patterns.
 func TestALongPipelineContinuesInTheNextRow(t *testing.T) {
 	var s telemetry.Snapshot

@@ -21,6 +21,7 @@ type topic struct {
 	services  map[member]bool  // that publish or subscribe
 	readers   map[string]usage // services that do not count as subscribers yet
 	present   bool             // it is in the latest Snapshot
+	reported  bool             // its brokers have reported its lag at some time
 	neutral   bool             // its lag is drawn without a warning
 }
 
@@ -159,8 +160,9 @@ func (m *Memory) joinTopic(t *topic) (changed bool) {
 			reported = max(reported, lag)
 		}
 	}
-	if reported >= 0 {
-		t.lag = reported
+	// If the brokers no longer know the lag, the figure of the subscribers' links is outdated too.
+	if reported >= 0 || t.reported {
+		t.lag, t.reported = reported, true
 	}
 	return changed
 }
