@@ -36,7 +36,7 @@ type Operation struct {
 	Path string `json:"path,omitempty" yaml:"path,omitempty"`
 	// Headers are HTTP headers.
 	Headers map[string]string `json:"headers,omitempty" yaml:"headers,omitempty"`
-	// Body is the HTTP body.
+	// Body is the HTTP body, or the value of a Kafka record, which is `{value}` by default.
 	Body string `json:"body,omitempty" yaml:"body,omitempty"`
 	// ExpectStatus are the HTTP statuses of a successful response. Default: every status below 400.
 	ExpectStatus []int `json:"expect_status,omitempty" yaml:"expect_status,omitempty" jsonschema:"minimum=100,maximum=599"`

@@ -203,7 +203,7 @@ func (c *check) fields(at string, op Operation) {
 		{"method", op.Method != "", Request},
 		{"path", op.Path != "", Request},
 		{"headers", len(op.Headers) > 0, Request},
-		{"body", op.Body != "", Request},
+		{"body", op.Body != "" && op.Operation != Produce, Request},
 		{"expect_status", len(op.ExpectStatus) > 0, Request},
 		{"expect_body", op.ExpectBody != "", Request},
 		{"command", len(op.Command) > 0, Command},

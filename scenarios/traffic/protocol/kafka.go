@@ -1,6 +1,7 @@
 package protocol
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,6 +33,7 @@ type kafkaOp struct {
 	consume bool
 	topic   string
 	acks    string
+	value   template
 }
 
 // Compile prepares an operation.
@@ -45,7 +47,8 @@ func (p *kafka) Compile(op workload.Operation) (any, error) {
 	}
 	switch op.Operation {
 	case workload.Produce:
-		return &kafkaOp{topic: topic, acks: op.Acks}, nil
+		op.Body = cmp.Or(op.Body, "{value}")
+		return &kafkaOp{topic: topic, acks: op.Acks, value: bodyTemplate(op, p.config.Names)}, nil
 	case workload.Consume:
 		return &kafkaOp{topic: topic, consume: true}, nil
 	}
@@ -146,7 +149,7 @@ func (c *kafkaConn) produce(ctx context.Context, op *kafkaOp, r *Request) error 
 		return err
 	}
 	// The client may keep a record after the request has stopped waiting for it.
-	record := &kgo.Record{Topic: op.topic, Key: append([]byte(nil), r.Key...), Value: append([]byte(nil), r.Value...)}
+	record := &kgo.Record{Topic: op.topic, Key: append([]byte(nil), r.Key...), Value: op.value.append(nil, r)}
 	done := make(chan error, 1)
 	client.Produce(ctx, record, func(_ *kgo.Record, err error) { done <- err })
 	select {

@@ -453,6 +453,25 @@ func TestKafkaRecordsAreAppendedAndTaken(t *testing.T) {
 	require.Equal(t, 60, count)
 }
 
+func TestTheBodyOfAKafkaRecordHasItsPlaceholdersFilled(t *testing.T) {
+	cluster, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(1, "orders"))
+	require.NoError(t, err)
+	t.Cleanup(cluster.Close)
+	address := cluster.ListenAddrs()[0]
+	reader, err := kgo.NewClient(kgo.SeedBrokers(address), kgo.ConsumeTopics("orders"))
+	require.NoError(t, err)
+	t.Cleanup(reader.Close)
+
+	order := workload.Operation{Operation: workload.Produce, Body: `{"key":"{key}","item":"lamp"}`}
+	opened(t, "kafka://"+address+"/orders").must(order, `the "first"`, "value")
+
+	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+	defer cancel()
+	records := reader.PollRecords(ctx, 1).Records()
+	require.Len(t, records, 1)
+	require.JSONEq(t, `{"key":"the \"first\"","item":"lamp"}`, string(records[0].Value))
+}
+
 func TestAKafkaClusterThatVanishesCostsErrorsWithinTheTimeout(t *testing.T) {
 	cluster, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(1, "orders"))
 	require.NoError(t, err)
