@@ -32,6 +32,9 @@ type Record struct {
 	Number int64 `json:"number"`
 	// Key is the record's key, even if the record has no key in Kafka.
 	Key string `json:"key,omitempty"`
+	// Item and Quantity are what is ordered, if the record is an order.
+	Item     string `json:"item,omitempty"`
+	Quantity int64  `json:"quantity,omitempty"`
 	// Sent is when the record was created.
 	Sent time.Time `json:"sent"`
 }

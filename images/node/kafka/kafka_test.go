@@ -167,6 +167,28 @@ func TestWhenThePlaceIsKeptDecidesWhetherWorkIsDoneTwiceOrNever(t *testing.T) {
 	}
 }
 
+func TestARecordIsAnOrderOnlyIfTheProducerHasItems(t *testing.T) {
+	for want, items := range map[string][]string{
+		`"number":1,"key":"key-0","sent":`:                            nil,
+		`"number":1,"key":"key-0","item":"lamp","quantity":1,"sent":`: {"book", "lamp"},
+	} {
+		addresses := brokers(t)
+		p, err := producer.New(producer.Options{Brokers: addresses, Topic: "orders", Rate: 50, Keys: 1, Items: items})
+		require.NoError(t, err)
+		served(t, p.Serve)
+		reader, err := kafka.Client(addresses, kgo.ConsumeTopics("orders"))
+		require.NoError(t, err)
+		t.Cleanup(reader.Close)
+
+		ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
+		records := reader.PollRecords(ctx, 1).Records()
+		cancel()
+
+		require.Len(t, records, 1)
+		require.Contains(t, string(records[0].Value), want)
+	}
+}
+
 func TestAProducerBeginsAnewPausesAndChangesItsRate(t *testing.T) {
 	p, err := producer.New(producer.Options{Name: "o", Brokers: brokers(t), Topic: "orders", Rate: 300})
 	require.NoError(t, err)

@@ -33,6 +33,7 @@ func brokersFlag(cmd *cobra.Command, brokers *[]string) {
 
 func newKafkaTopicsCommand(con *console.Console) *cobra.Command {
 	var brokers []string
+	var alter bool
 	cmd := &cobra.Command{
 		Use:   "topics NAME:PARTITIONS:COPIES[:INSYNC]...",
 		Short: "Create topics as soon as there are enough brokers",
@@ -51,7 +52,12 @@ func newKafkaTopicsCommand(con *console.Console) *cobra.Command {
 				return err
 			}
 			defer client.Close()
-			if err := topics.Make(cmd.Context(), client, list); err != nil {
+
+			apply := topics.Make
+			if alter {
+				apply = topics.Alter
+			}
+			if err := apply(cmd.Context(), client, list); err != nil {
 				return err
 			}
 			_, _ = fmt.Fprintln(con.Stdout, "created topics:", args)
@@ -59,6 +65,7 @@ func newKafkaTopicsCommand(con *console.Console) *cobra.Command {
 		},
 	}
 	brokersFlag(cmd, &brokers)
+	cmd.Flags().BoolVar(&alter, "alter", false, "also change the COPIES and INSYNC of existing topics")
 	return cmd
 }
 
@@ -76,6 +83,7 @@ func newKafkaProducerCommand(con *console.Console) *cobra.Command {
 	flags.Float64Var(&o.Rate, "rate", 50, "records per second")
 	flags.IntVar(&o.Keys, "keys", 100, "number of different keys, used in turn (0: no keys)")
 	flags.StringSliceVar(&o.Classes, "classes", nil, "prefixes of keys, used in turn (default: key)")
+	flags.StringSliceVar(&o.Items, "items", nil, "make each record an order for one of these items, used in turn")
 	flags.BoolVar(&o.Unkeyed, "unkeyed", false, "only store the key inside the record, so that the record can go to any partition")
 	flags.StringVar(&o.Acks, "acks", producer.AcksAll, "who has to acknowledge a record: all or leader")
 	flags.DurationVar(&o.GiveUp, "give-up", 0, "how long to retry sending a record (0: forever)")

@@ -34,6 +34,8 @@ type Options struct {
 	Keys int
 	// Classes are the prefixes of the keys, which are used in turn; the default is "key".
 	Classes []string
+	// Items make each record an order for one of them. They are used in turn.
+	Items []string
 	// Unkeyed puts the key only into the record, not into Kafka's own key field, so the record can go to any partition.
 	Unkeyed bool
 	// Acks determines which copies must have a record before it counts as acknowledged: AcksAll or AcksLeader.
@@ -55,6 +57,9 @@ const (
 	MaxRate    = 5000
 	maxWaiting = 20_000
 )
+
+// maxQuantity is the largest quantity of an order.
+const maxQuantity = 3
 
 // Status is the producer's status. The numbers refer to its current source.
 type Status struct {
@@ -258,7 +263,11 @@ func (p *Producer) one(ctx context.Context) {
 	p.status.Sent++
 	life, number, now := p.life, p.status.Sent, time.Now()
 	key := p.key(number)
-	value, err := json.Marshal(kafka.Record{Source: p.status.Source, Number: number, Key: string(key), Sent: now})
+	content := kafka.Record{Source: p.status.Source, Number: number, Key: string(key), Sent: now}
+	if n := int64(len(p.options.Items)); n > 0 {
+		content.Item, content.Quantity = p.options.Items[number%n], 1+number/n%maxQuantity
+	}
+	value, err := json.Marshal(content)
 	record := &kgo.Record{Key: key, Value: value}
 	if p.options.Unkeyed {
 		record.Key = nil

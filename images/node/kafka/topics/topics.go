@@ -165,9 +165,8 @@ func whole(ctx context.Context, client *kgo.Client, topics []Topic) error {
 		}
 		for _, p := range topic.Partitions {
 			if has, wanted := len(p.Replicas), copies[*topic.Topic]; has > 0 && has < wanted {
-				return &finalError{fmt.Errorf("topic %s exists already with %d of %d copies, and Kafka adds none: "+
-					"delete the lab and its records with `ddsctl lab down`, and start it again",
-					*topic.Topic, has, wanted)}
+				return &finalError{fmt.Errorf("topic %s exists already with %d of %d copies: "+
+					"use --alter to add the others", *topic.Topic, has, wanted)}
 			}
 			if p.Leader < 0 || len(p.ISR) < copies[*topic.Topic] {
 				return fmt.Errorf("topic %s: partition %d has %d of %d copies", *topic.Topic, p.Partition, len(p.ISR), copies[*topic.Topic])
