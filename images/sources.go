@@ -10,7 +10,7 @@ import (
 //
 //go:embed node/configmanager/configmanager.go node/configmanager/tell.go
 //go:embed node/contender/contender.go node/contender/own.go node/functions/deliver.go node/functions/pool/pool.go
-//go:embed node/join/barrier/barrier.go node/kafka/consumer/consumer.go node/kafka/stage/route.go
+//go:embed node/join/barrier/barrier.go node/kafka/stage/route.go
 //go:embed node/kafka/stage/stage.go node/kafka/topics/topics.go node/ledger/ledger.go node/mysqlhealth/mysqlhealth.go
 //go:embed node/records/config.go node/reduce/tree.go node/search/root/gather.go node/search/root/race.go
 //go:embed node/servicebroker/servicebroker.go node/tier/tier.go node/tier/trace.go node/workqueue/job/chain.go

@@ -33,6 +33,7 @@ var additions = []struct {
 	{3, []string{"sharding-proxy"}, []string{"key-too-specific"}},
 	{3, []string{"etcd-locks"}, []string{"need-an-election"}},
 	{4, []string{"sharded-memcache"}, []string{"invalidate"}},
+	{4, []string{"kafka-pubsub"}, []string{"when-to-commit"}},
 }
 
 // Migrated returns a loaded assignment in today's edition: what its whole labs have got since then is left out.

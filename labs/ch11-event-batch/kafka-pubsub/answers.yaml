@@ -38,12 +38,35 @@ reader-dies:
     If a consumer committed its offset before doing the work, you would get at-most-once delivery. A dead consumer would then take
     some unfinished work with it. For an exactly-once effect, the work must be idempotent.
 
+when-to-commit:
+  solution:
+    about: The consumer counts the orders that it has billed, and commits after every tenth.
+    edits:
+      - {file: billing.py, old: "COMMIT_INTERVAL = 2  # seconds\n", new: "COMMIT_INTERVAL = 2  # seconds\nMAX_UNCOMMITTED = 10  # orders\n"}
+      - {file: billing.py, old: "    while running():", new: "    uncommitted = 0\n    while running():"}
+      - {file: billing.py, old: "            bill(order)\n", new: "            bill(order)\n            uncommitted += 1\n"}
+      - {file: billing.py, old: "if time.monotonic()", new: "if uncommitted >= MAX_UNCOMMITTED or time.monotonic()"}
+      - {file: billing.py, old: "            last_commit =", new: "            uncommitted = 0\n            last_commit ="}
+  wrong:
+    - about: a commit before the work
+      edits: [{file: billing.py, old: "            bill(order)", new: "            commit(consumer)\n            bill(order)"}]
+      fails: a crash loses no order
+    - about: a shorter interval
+      edits: [{file: billing.py, old: "COMMIT_INTERVAL = 2", new: "COMMIT_INTERVAL = 0.1"}]
+      fails: a crash repeats
+  explanation: |
+    A crash repeats the orders that are billed but not committed, so their number is what you have to limit. A timer does not do that: during a
+    backlog, any number of orders fit into its interval. An asynchronous commit does not either, because the consumer goes on while it is pending.
+
+    Even a commit after each order leaves one that can be billed twice, and a commit that fails leaves more. Committing first loses orders
+    instead. Billing and committing are two steps in two systems, so only idempotent billing removes the last duplicate.
+
 each-its-own:
   solution:
     commands: [ddsctl lab scale kafka-pubsub billing=6]
   wrong:
     - about: more consumers than partitions
-      commands: [ddsctl lab scale kafka-pubsub billing=7 --no-wait, sleep 5]
+      commands: [ddsctl lab scale kafka-pubsub billing=7]
       fails: no consumer is idle
   explanation: |
     A partition is read by one member of a group, in order. So the number of partitions limits how many consumers can share the work, and
@@ -52,18 +75,16 @@ each-its-own:
 
 three-copies:
   solution:
-    about: The lab is recreated with three replicas of each partition of `clicks`, two of which must have a click before it is acknowledged.
-    commands: [ddsctl lab down kafka-pubsub]
-    then:
-      - edits: [{file: compose.yaml, old: "clicks:6:1", new: "clicks:6:3:2"}]
+    about: Each partition of `clicks` gets three replicas, two of which must have a click before it is acknowledged.
+    edits: [{file: compose.yaml, old: "clicks:6:1", new: "clicks:6:3:2"}]
   wrong:
     - about: three replicas, of which one is enough
-      commands: [ddsctl lab down kafka-pubsub]
-      then:
-        - edits: [{file: compose.yaml, old: "clicks:6:1", new: "clicks:6:3"}]
+      edits: [{file: compose.yaml, old: "clicks:6:1", new: "clicks:6:3"}]
       fails: only when two brokers have it
   explanation: |
     Three replicas need three times the disk space and network traffic, and each acknowledgement has to wait for all replicas that are in
     sync. In return, a broker can die together with its disk.
 
     With `min.insync.replicas=2`, one replica can be missing and writes still succeed. With 3, the first broker failure would stop all writes.
+
+    The service `topics` has asked the brokers to *reassign* the partitions. Operators do that with the tool `kafka-reassign-partitions`.

@@ -23,6 +23,8 @@ x-broker: &broker
 
 x-settings: &settings
   KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka-1:9093,2@kafka-2:9093,3@kafka-3:9093
+  # A client is sent on to the addresses of the listener that it has reached: PLAINTEXT in the lab, and HOST on your machine.
+  KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,HOST:PLAINTEXT,CONTROLLER:PLAINTEXT
   KAFKA_LOG_DIRS: /logs
   KAFKA_METADATA_LOG_DIR: /data
   # If a broker is silent for this long, other brokers become leaders of its partitions.
@@ -43,30 +45,45 @@ x-program: &program
 services:
   kafka-1:
     <<: *broker
-    environment: {<<: *settings, KAFKA_NODE_ID: 1, KAFKA_LISTENERS: "PLAINTEXT://kafka-1:9092,CONTROLLER://kafka-1:9093"}
+    environment:
+      <<: *settings
+      KAFKA_NODE_ID: 1
+      KAFKA_LISTENERS: PLAINTEXT://kafka-1:9092,CONTROLLER://kafka-1:9093,HOST://:9094
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-1:9092,HOST://127.0.0.1:21104
+    ports: ["127.0.0.1:21104:9094"]
     volumes: [kafka-1:/data]
     healthcheck: {test: [CMD, bash, -c, "</dev/tcp/kafka-1/9092"], interval: 5s, timeout: 5s, retries: 12}
   kafka-2:
     <<: *broker
-    environment: {<<: *settings, KAFKA_NODE_ID: 2, KAFKA_LISTENERS: "PLAINTEXT://kafka-2:9092,CONTROLLER://kafka-2:9093"}
+    environment:
+      <<: *settings
+      KAFKA_NODE_ID: 2
+      KAFKA_LISTENERS: PLAINTEXT://kafka-2:9092,CONTROLLER://kafka-2:9093,HOST://:9094
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-2:9092,HOST://127.0.0.1:21105
+    ports: ["127.0.0.1:21105:9094"]
     volumes: [kafka-2:/data]
     healthcheck: {test: [CMD, bash, -c, "</dev/tcp/kafka-2/9092"], interval: 5s, timeout: 5s, retries: 12}
   kafka-3:
     <<: *broker
-    environment: {<<: *settings, KAFKA_NODE_ID: 3, KAFKA_LISTENERS: "PLAINTEXT://kafka-3:9092,CONTROLLER://kafka-3:9093"}
+    environment:
+      <<: *settings
+      KAFKA_NODE_ID: 3
+      KAFKA_LISTENERS: PLAINTEXT://kafka-3:9092,CONTROLLER://kafka-3:9093,HOST://:9094
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-3:9092,HOST://127.0.0.1:21106
+    ports: ["127.0.0.1:21106:9094"]
     volumes: [kafka-3:/data]
     healthcheck: {test: [CMD, bash, -c, "</dev/tcp/kafka-3/9092"], interval: 5s, timeout: 5s, retries: 12}
 
-  # Creates the topics (NAME:PARTITIONS:REPLICAS:MIN-IN-SYNC) and exits.
+  # Creates the topics (NAME:PARTITIONS:REPLICAS:MIN-IN-SYNC), or changes the last two numbers of existing ones, and exits.
   topics:
     <<: *program
-    command: [node, kafka, topics, "orders:6:3:2", "clicks:6:1"]
+    command: [node, kafka, topics, --alter, "orders:6:3:2", "clicks:6:1"]
     depends_on: {kafka-1: {condition: service_healthy}, kafka-2: {condition: service_healthy}, kafka-3: {condition: service_healthy}}
 
   # The producers. Each one remembers which of its records were acknowledged.
   orders:
     <<: *program
-    command: [node, kafka, producer, --topic, orders, --rate, "50"]
+    command: [node, kafka, producer, --topic, orders, --rate, "50", --classes, customer, --items, "book,lamp,kettle,umbrella"]
     ports: ["127.0.0.1:21101:8080"]
     depends_on: &made {topics: {condition: service_completed_successfully}}
   clicks:
@@ -78,7 +95,14 @@ services:
   # The consumers: a group of two for orders, and one for clicks.
   billing:
     <<: *program
-    command: [node, kafka, consumer, --topic, orders, --group, billing, --session, 6s, --every, 2s]
+    image: ddsctl/python-kafka
+    command: [/app/billing.py]
+    configs:
+      - {source: billing, target: /app/billing.py}
+      - {source: plumbing, target: /app/plumbing.py}
+      - {source: checks, target: /app/checks.py}
+      - {source: simulated, target: /app/simulated.py}
+    stop_grace_period: 5s
     deploy: {replicas: 2}
     depends_on: &counted {topics: {condition: service_completed_successfully}, counter: {condition: service_started}}
   stats:
@@ -91,6 +115,12 @@ services:
     <<: *program
     command: [node, kafka, counter]
     ports: ["127.0.0.1:21103:8080"]
+
+configs:
+  billing: {file: ./billing.py}
+  plumbing: {file: ./plumbing.py}
+  checks: {file: ./checks.py}
+  simulated: {file: ./simulated.py}
 
 volumes:
   kafka-1: {}

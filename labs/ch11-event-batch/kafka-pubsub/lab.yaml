@@ -23,8 +23,11 @@ services:
     role: subscriber
     stats: {reader: prometheus, port: 8080}
     ready:
-      - http: {port: 8080, path: /status, body: '"records":[1-9]'}
-  stats: *consumer
+      - http: {port: 8080, path: /status, body: '"joined":true'} # with or without a partition
+  stats:
+    <<: *consumer
+    ready:
+      - http: {port: 8080, path: /status}
   counter:
     kind: counter
     role: audit
@@ -59,11 +62,14 @@ workloads:
     name: orders
     target: kafka://kafka-1:9092/orders
     arrival: {process: poisson, rate: 20}
-    connections: 24
     timeout: 2s
-    keys: {count: 300, prefix: "user-"}
-    mix: [{operation: produce, acks: all}]
-  - {<<: *write, name: clicks, target: "kafka://kafka-1:9092/clicks", seed: 2}
+    keys: {count: 300, prefix: "customer-"}
+    mix: [{operation: produce, acks: all, body: '{"key":"{key}","item":"voucher","quantity":1}'}]
+  - <<: *write
+    name: clicks
+    target: kafka://kafka-1:9092/clicks
+    seed: 2
+    mix: [{operation: produce, acks: all, body: '{"key":"{key}","page":"/offers"}'}]
 
 urls:
   - {service: orders, port: 8080, scheme: http, path: /status, label: the events that it has sent}
@@ -131,11 +137,8 @@ try:
 
 variants:
   replicated:
-    about: the clicks go to a new topic with three replicas
+    about: the topic clicks gets three replicas
     compose: compose.replicated.yaml
-    workloads:
-      - *write
-      - {<<: *write, name: clicks, target: "kafka://kafka-1:9092/safe-clicks", seed: 2}
 
 views:
   - name: lag
@@ -180,21 +183,33 @@ lesson:
       - {label: lost, match: '(\d+) lost', unit: orders}
       - {label: billed more than once, match: '(\d+) read more than once', unit: orders}
     conclusion: The other consumer continues from the last committed offset, so it bills the orders after that offset a second time.
+    conclusion_if: [lost == 0, billed more than once > 0]
     code: The consumer loop
     view: lag
     nodes: [billing]
     needs:
       - until: min(stat:consumer_partitions{node=billing-1}) == 3
-      # Only orders from now on are counted.
-      - run: {node: counter, run: [/ddsctl, node, fetch, --method, POST, "http://orders:8080/begin"]}
-      - wait: 2s
+      # Only orders from now on are counted. The audit waits until the consumers have reached them.
+      - run: &begin {node: counter, run: [/ddsctl, node, fetch, --method, POST, "http://orders:8080/begin"]}
+      - wait: 1s
+      - run: &caught-up {node: counter, run: [/ddsctl, node, kafka, audit, --within, 60s], timeout: 130s}
     claims:
       - {text: the other consumer has read every order, prints: 'orders: [1-9]\d* acknowledged, 0 lost'}
+      - {text: some orders were billed twice, prints: ' [1-9]\d* read more than once'}
     moment:
       when: ["stat:consumer_partitions{node=billing-2} == 6"]
       window: 1s
       mark: billing-2
       text: The group has rebalanced, and the surviving consumer now owns all six partitions.
+  - exercise: when-to-commit
+    fixes: Kill a consumer
+    quantity: orders billed twice after a crash
+    baseline: a commit every 2 s
+    given: 25
+    result: {check: 5, label: a commit per 10 orders, unit: orders}
+    conclusion: A crash still loses no order, and repeats at most ten. The price is more commits.
+    view: lag
+    nodes: [billing]
   - exercise: each-its-own
     nodes: [billing]
   - exercise: no-leader
@@ -253,7 +268,7 @@ exercises:
           steps:
             # Waits until every broker leads its own partitions again.
             - run: &rest {node: counter, run: [/ddsctl, node, kafka, topics, "orders:6:3:2"], timeout: 60s}
-            - run: {node: counter, run: [/ddsctl, node, fetch, --method, POST, "http://orders:8080/begin"]}
+            - run: *begin
             - inject: [kill, kafka-2]
             - wait: 4s
             - until: max(stat:producer_waiting_seconds{node=orders}) < 1
@@ -324,6 +339,54 @@ exercises:
       - text: The brokers know only the last committed offset. Where does the next consumer start?
         cost: 1
 
+  - id: when-to-commit
+    title: Choose when to commit
+    points: 3
+    needs: [reader-dies]
+    text: |
+      Make a copy of the lab (`ddsctl lab init kafka-pubsub ./my-kafka-pubsub`). Change the function `consume` in `billing.py` so that a crash
+      at any moment loses no order, and at most 10 orders are billed twice. That must also be true while the consumer works off a backlog,
+      and while the brokers are slow to store a commit.
+
+      Commits are not free: in the check, each takes 20 ms, and the consumer must still bill 100 waiting orders per second. When you are done,
+      apply the change (`ddsctl lab apply ./my-kafka-pubsub`).
+    edit:
+      files: [billing.py]
+      all: true
+      checks:
+        - text: a crash loses no order
+          command: {node: billing-1, run: [python3, /app/checks.py, no-loss], timeout: 45s}
+        - text: a crash repeats at most 10 orders
+          command: {node: billing-1, run: [python3, /app/checks.py, few-repeats], timeout: 45s}
+        - text: the consumer can work off a backlog
+          command: {node: billing-1, run: [python3, /app/checks.py, keeps-up], timeout: 45s}
+        - text: in the lab, no order is lost when billing-1 is killed
+          figure: orders that are not billed
+          steps:
+            - until: min(stat:consumer_partitions{node=billing-1}) > 0
+              figure: partitions of billing-1
+            - traffic: {workload: orders, rate: 0} # the audit does not count these orders
+            - run: *begin
+            - wait: 1s
+            - run: *caught-up
+            - inject: [kill, billing-1]
+            - wait: 1s
+          command: &audit
+            node: counter
+            run: [/ddsctl, node, kafka, audit, --within, 3m] # on a busy machine, one consumer is slow to catch up
+            timeout: 4m
+            match: ' [1-9]\d* acknowledged, (\d+) lost'
+            number: {max: 0}
+        - text: at most 10 orders are billed twice
+          figure: orders billed twice
+          command: {<<: *audit, match: '(\d+) read more than once', number: {max: 10}}
+    hints:
+      - text: A crash repeats all orders since the last commit. How many can that be in two seconds, or in a tenth of a second, if many are waiting?
+      - text: Count orders instead of seconds. Commit only what is billed, and wait for the commit before you bill more.
+        cost: 1
+      - text: Add 1 to a counter after `bill(order)`. When it reaches 10, call `commit(consumer)` and set it to 0.
+        cost: 1
+
   - id: each-its-own
     title: One partition per consumer
     text: |
@@ -340,10 +403,10 @@ exercises:
               - -ec
               - |
                 kafka-consumer-groups --bootstrap-server kafka-1:9092 --describe --group billing --members 2> /dev/null | awk '
-                  $1 == "billing" { readers++; idle += $NF == 0; several += $NF > 1 }
+                  $1 == "billing" { consumers++; idle += $NF == 0; several += $NF > 1 }
                   END {
-                    printf "the group has %d readers: %d with several partitions, %d idle\n", readers, several, idle
-                    exit readers < 6 || several || idle
+                    printf "the group has %d consumers: %d with several partitions, %d idle\n", consumers, several, idle
+                    exit consumers < 6 || several || idle
                   }'
             timeout: 60s
           within: 15s
@@ -358,8 +421,8 @@ exercises:
     needs: [one-disk]
     text: |
       Make a copy of the lab (`ddsctl lab init kafka-pubsub ./my-kafka-pubsub`). Change it so that the topic `clicks` has a replication
-      factor of 3, and accepts writes only while at least two replicas are in sync. An existing topic is not changed. So stop the lab first
-      (`ddsctl lab down kafka-pubsub`), and then start your copy (`ddsctl lab up ./my-kafka-pubsub`).
+      factor of 3, and accepts writes only while at least two replicas are in sync. Then apply the change
+      (`ddsctl lab apply ./my-kafka-pubsub`). The brokers copy the partitions while the topic stays in use.
 
       The check kills `kafka-2`. As soon as another broker leads its partitions, fewer than 12 % of the clicks may fail.
     edit:
@@ -368,20 +431,24 @@ exercises:
       all: true
       checks:
         - text: each partition of clicks has three replicas
+          figure: replicas of each partition
           command: &described {node: kafka-1, run: [kafka-topics, --bootstrap-server, "kafka-1:9092", --describe, --topic, clicks], timeout: 60s, match: 'ReplicationFactor: *(\d+)', number: {min: 3, max: 3}}
         - text: a click counts only when two brokers have it
+          figure: required in-sync replicas
           command: {<<: *described, match: 'min\.insync\.replicas=(\d+)', number: {min: 2, max: 2}}
         - text: clicks still succeed without kafka-2
+          figure: failed clicks
           steps:
             - run: *rest
             - inject: [kill, kafka-2]
             - wait: 7s
             - until: errors{workload=orders} < 12% for 3s # other brokers have taken over
+              figure: failed orders
           expect: errors{workload=clicks} < 12%
           window: 5s
         - text: the publishers still wait for the in-sync replicas, and not only for the leader
           file: {path: compose.yaml, match: '^[^#]*--acks\W+leader|^\s*-\W+leader\W*$', absent: true}
     hints:
-      - text: The service `topics` creates the topics. Each one is described as NAME:PARTITIONS:REPLICAS:MIN-IN-SYNC.
+      - text: The service `topics` creates and changes the topics. Each one is described as NAME:PARTITIONS:REPLICAS:MIN-IN-SYNC.
       - text: Use `clicks:6:3:2`, like `orders`.
         cost: 1

@@ -65,14 +65,15 @@ func TestEveryProgramIsFirstCheckedByAScriptThatCanBeRepeatedByHand(t *testing.T
 			}
 			require.True(t, check.IsScript(c.Command), c.Text)
 
-			node, script := lab.Project.Services[c.Command.Node], c.Command.Run[1]
+			service := strings.TrimSuffix(c.Command.Node, "-1") // the first replica
+			node, script := lab.Project.Services[service], c.Command.Run[1]
 			if node.Image == "ddsctl/functions" {
 				require.FileExists(t, functionLibrary+script)
 				continue
 			}
 			isScript := func(config types.ServiceConfigObjConfig) bool { return config.Target == script }
 			require.True(t, slices.ContainsFunc(node.Configs, isScript), "%s lacks the script", node.Name)
-			require.Equal(t, "ddsctl/python", node.Image, "no other image has the harness")
+			require.Contains(t, []string{"ddsctl/python", "ddsctl/python-kafka"}, node.Image, "it needs the harness")
 		}
 	}
 }
