@@ -65,8 +65,11 @@ func TestEveryProgramIsFirstCheckedByAScriptThatCanBeRepeatedByHand(t *testing.T
 			}
 			require.True(t, check.IsScript(c.Command), c.Text)
 
-			service := strings.TrimSuffix(c.Command.Node, "-1") // the first replica
-			node, script := lab.Project.Services[service], c.Command.Run[1]
+			node, isService := lab.Project.Services[c.Command.Node]
+			if !isService { // the first replica of one
+				node = lab.Project.Services[strings.TrimSuffix(c.Command.Node, "-1")]
+			}
+			script := c.Command.Run[1]
 			if node.Image == "ddsctl/functions" {
 				require.FileExists(t, functionLibrary+script)
 				continue
