@@ -6,9 +6,10 @@ import json
 import random
 import re
 import threading
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import Future, InvalidStateError, ThreadPoolExecutor
 from itertools import accumulate
+from types import MappingProxyType
 from typing import Any, Protocol, TypeVar
 from urllib.parse import urlencode
 
@@ -18,7 +19,7 @@ MAX_ATTEMPTS = 3  # of one call, each on another leaf
 MAX_THREADS = 500  # one for each running attempt
 LONG_INTEGER = re.compile(rb"([\x80-\xff]+[\x00-\x7f])")  # of several bytes, with seven bits in each
 
-Postings = dict[int, int]  # for each verse that contains a word: its number, and how often it does
+Postings = Mapping[int, int]  # for each verse that contains a word: its number, and how often it does
 
 T = TypeVar("T")
 
@@ -124,6 +125,7 @@ class Query:
             call.cancel()
 
 
+@functools.lru_cache(32)  # the list of a common word takes 2 MB, so queries share it
 def _decode_postings(body: bytes) -> Postings:
     """Reads variable-length integers: the length, and then each verse's distance from the last one, and its count."""
     pieces = LONG_INTEGER.split(body)
@@ -134,4 +136,4 @@ def _decode_postings(body: bytes) -> Postings:
             value = value << 7 | byte & 0x7F
         numbers.append(value)
         numbers += short_ones
-    return dict(zip(accumulate(numbers[1::2]), numbers[2::2], strict=True))
+    return MappingProxyType(dict(zip(accumulate(numbers[1::2]), numbers[2::2], strict=True)))

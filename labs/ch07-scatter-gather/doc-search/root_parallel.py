@@ -37,7 +37,8 @@ def search(words: list[str], leaves: list[Leaf]) -> Result:
     if not lists:
         raise ConnectionError("fetch returned no list")
 
-    verses = set.intersection(*map(set, lists.values()))
+    shortest, *others = sorted(lists.values(), key=len)
+    verses = set(shortest).intersection(*others)
     scores = {v: sum(found[v] for found in lists.values()) for v in verses}
     return Result(scores, missing=[w for w in words if w not in lists])
 
