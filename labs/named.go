@@ -31,6 +31,9 @@ func (l *Lab) GuideFiles() []string {
 // a file of one of ddsctl's images that the lab uses, whose name can also be IMAGE/FILE.
 func (l *Lab) ReadNamed(name string) ([]byte, error) {
 	text, err := l.findNamed(name)
+	if err != nil && IsManifest(name) && len(l.Manifests()) > 0 { // such as their folder
+		return nil, hint.Wrap(err, "name one of the manifests: %s", strings.Join(l.Manifests(), ", "))
+	}
 	if !errors.Is(err, fs.ErrNotExist) {
 		return text, err
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
@@ -92,6 +93,11 @@ func TestTheGuideNamesEachManifestAndAClassHandsItOut(t *testing.T) {
 			assert.NoError(t, err)
 		})
 	}
+}
+
+func TestAskingForTheFolderListsTheManifests(t *testing.T) {
+	_, err := open(t, "sharded-redis").ReadNamed("kubernetes")
+	assert.Contains(t, hint.Of(err), "kustomization.yaml, kubernetes/redis.yaml, kubernetes/shop.yaml")
 }
 
 func TestALessonLeavesTheSectionOut(t *testing.T) {
