@@ -30,7 +30,7 @@ megabytes_of() { awk -v field="$2:" '$1 == field { print $2 * 1024 / 1e6 }' "/pr
 
 explain Dashboard "Both programs show sharded-redis with its traffic at the same time, in 120 columns and 40 rows. \
 The rounds begin after five minutes, when ddsctl's history is full. lazydocker draws the charts of one container; ddsctl also follows links and single requests. \
-Resident memory includes the pages of the binary, which processes share; private memory (\`RssAnon\`) does not. CPU usage is a share of one core. All leave out the engine and ddsctl's helpers."
+Resident memory includes the pages of the binary, which processes share; private memory (\`RssAnon\`) does not. CPU usage is a share of one core. These three figures exclude the engine and ddsctl's helper containers."
 measure dash/memory "resident memory of the dashboard" MB less
 measure dash/private "its private memory" MB less
 measure dash/processor "its CPU usage" % less

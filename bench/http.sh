@@ -101,8 +101,8 @@ for high in "${rates[@]}"; do
 done
 cat "$work/tail" >>"$results"
 
-explain HTTP "Each client has one core and at most $connections connections. The server has another core, responds with two bytes, and measures all clients alike. \
-For throughput, each connection sends its next request when it has a response; wrk has one thread. For punctuality, requests are due at a constant rate, \
-and vegeta has \`-max-workers $connections -max-connections $connections\`. The delay lasts from when a request is due until it arrives, relative to the most punctual one. \
+explain HTTP "Each client has one core and at most $connections connections. The server has another core, responds with two bytes, and takes the measurements. \
+For throughput, each connection sends its next request when it has a response; wrk has one thread. For delay, requests are due at a constant rate, \
+and vegeta has \`-max-workers $connections -max-connections $connections\`. A request's delay is how late it arrives, relative to the most punctual request. \
 The 90th percentile shows the usual delay at a low rate. The 99th shows the worst case, and also the pauses of a virtual machine. \
-Its rate is the first of ${tried// /, } at which both clients deliver 98 % of the requests without an error, in every round."
+The p99 row uses the highest rate among ${tried// /, } at which both clients deliver 98 % of the requests without an error, in every round."

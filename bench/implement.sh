@@ -76,7 +76,7 @@ verdict() {
 
 save() { edit ddsctl && verdict; }
 
-explain Editing "A solution of $lab in Go or Java gets one more statement. \`ddsctl implement\` notices that, builds and restarts the program, resets the lab, warms the program up, and checks the first stage. \
+explain Editing "The benchmark adds one statement to a solution of $lab in Go or Java. \`ddsctl implement\` notices the edit, builds and restarts the program, resets the lab, warms the program up, and checks the first stage. \
 \`docker compose up --build --no-deps --wait\` builds and restarts only that service, with the same base image and build cache, and waits for a health check that runs ten times per second."
 
 timed "$ddsctl" image build python go java node

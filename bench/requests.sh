@@ -34,7 +34,7 @@ timed "$ddsctl" lab up "$work/lab" --name "$name"
 timed "$ddsctl" traffic stop "$name"
 
 explain Watching "A lab's client saturates a web server over $connections connections, with and without \`lab watch\`, which reads the requests on links as the dashboard does. \
-All of them share the cores."
+Client, server and ddsctl share the cores."
 measure watched "requests per second of a watched lab" /s more
 while another 11; do
 	for who in $(in_turn ddsctl unwatched); do

@@ -15,8 +15,8 @@ status() {
 }
 
 explain Status "\`lab status\` is compared with \`docker compose ps\`, each after its own start of the same lab. The ratio differs between machines. \
-ddsctl's process takes longer to start than Compose's, because it initialises more libraries, and it also tries the lab's readiness probes. \
-It does not repeat a health check that has just passed, for the engine or for \`lab up\`."
+ddsctl starts more slowly than Compose because it initializes more libraries. It also runs the lab's readiness probes. \
+ddsctl skips a health check that the engine or \`lab up\` has just seen pass."
 measure status/early "show the status of sharded-redis, at once" s less
 measure status "show its status, 2 s later" s less
 

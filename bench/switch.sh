@@ -25,7 +25,7 @@ switch() {
 }
 
 explain Switching "\`lab apply --variant eject --keep-faults\`, which the dashboard runs, is compared with \
-\`docker compose up --detach --wait --force-recreate --no-deps twemproxy\` on the changed file. Both replace the proxy, and ddsctl also one of its helpers. No fault is active."
+\`docker compose up --detach --wait --force-recreate --no-deps twemproxy\` on the changed file. Both commands replace the proxy, and ddsctl also replaces a helper container. No fault is active."
 measure switch "switch sharded-redis to another variant" s less
 
 while another 7; do
