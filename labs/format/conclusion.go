@@ -23,7 +23,8 @@ var premiseParts = regexp.MustCompile(`^(.+) (<|<=|==|>=|>) (.+)$`)
 func ParsePremise(text string) (Premise, error) {
 	parts := premiseParts.FindStringSubmatch(text)
 	if parts == nil {
-		return Premise{}, fmt.Errorf("%q compares nothing: put <, <=, ==, >= or > between spaces, as in lost == 0", text)
+		return Premise{}, fmt.Errorf(
+			"%q compares nothing: put <, <=, ==, >= or > between spaces, as in lost == 0", text)
 	}
 	return Premise{Left: parts[1], Operator: parts[2], Right: parts[3]}, nil
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/history"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
@@ -34,6 +35,18 @@ func strainOf(c Check, s *Sample) string {
 		return "the machine was not busy: if this happens again, remove the lab, and start it afresh."
 	}
 	return s.Disturbance.Warning()
+}
+
+// AtClientLimit returns the workloads whose figures in the evidence a limit of ddsctl's client has made worse.
+func (e Evidence) AtClientLimit() []string {
+	var seen []telemetry.Snapshot
+	if e.Measure != nil {
+		seen = slices.Clone(e.Measure.Snapshots)
+	}
+	for _, sample := range e.Checks {
+		seen = append(seen, sample.Snapshots...)
+	}
+	return telemetry.AtClientLimit(seen)
 }
 
 // outcomeOf returns what a sample with a grade says about the learner's work.

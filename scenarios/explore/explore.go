@@ -146,6 +146,8 @@ type Result struct {
 	Refused egress.Refusals `json:"refused_connections,omitempty"`
 	// Strain is a warning if the lab's programs had to wait for a processor, or "".
 	Strain string `json:"strain,omitempty"`
+	// ClientLimit names the workloads whose figures a limit of ddsctl's client has made worse during a fault.
+	ClientLimit []string `json:"client_limit,omitempty"`
 	// AtRest is how they waited while the Baseline was measured. Older results do not have it.
 	AtRest *hostload.Disturbance `json:"disturbance_at_rest,omitempty"`
 	// Healthy is the lab before the first fault, for the page's picture.
@@ -213,6 +215,7 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 	}
 	r.Seconds = w.Now().Sub(r.Start).Seconds()
 	r.Strain = hostload.Of(w.Since(time.Time{})).Warning()
+	r.ClientLimit = telemetry.AtClientLimit(w.Since(time.Time{}))
 	r.AtRest = new(hostload.Of(e.usual))
 	r.Findings = findings(r)
 	return r, nil

@@ -124,7 +124,8 @@ func (e *engine) reportOf(p *period) Report {
 		Workload: spec.Name, State: is, Protocol: known.Protocol, Loop: string(spec.Loop), MaxConnections: spec.ConnectionLimit(), Streams: spec.Streams, Seed: spec.Seed, Started: began.Add(p.from),
 		Scheduled: c.seen.scheduled - p.before.scheduled, Dropped: c.seen.dropped - p.before.dropped, Sent: t.sent, TotalSucceeded: t.succeeded, TotalFailed: t.failed, Canceled: t.canceled,
 		InFlight: int(e.inFlight.Load()), Queued: c.seen.queued - p.before.queued,
-		Latency: latencyOf(t.latency), Service: latencyOf(t.service), Delay: latencyOf(t.delay), Lateness: latencyOf(t.lateness), Histogram: buckets(t.latency),
+		Latency: latencyOf(t.latency), Service: latencyOf(t.service), Delay: latencyOf(t.delay),
+		Lateness: latencyOf(t.lateness), Histogram: buckets(t.latency),
 		Errors: []ErrorCount{}, Hits: t.hits, Misses: t.misses,
 		Series: slices.DeleteFunc(slices.Clone(c.series), func(second Point) bool { return second.At < p.from }),
 	}

@@ -251,8 +251,8 @@ func TestTheSameSeedAsksTheSameKeysInTheSameOrder(t *testing.T) {
 	ask := func(seed uint64) []string {
 		s := newStore(t)
 		start(t, workload.Spec{Target: target(s.url()), Connections: 1, Arrival: workload.Arrival{Process: workload.ProcessPoisson, Rate: 2000}, Seed: seed,
-			MaxConnections: 1,
-			Duration:       lasting(200 * time.Millisecond), Keys: workload.Keys{Distribution: workload.KeysZipfian}}).Wait()
+			MaxConnections: 1, Duration: lasting(200 * time.Millisecond),
+			Keys: workload.Keys{Distribution: workload.KeysZipfian}}).Wait()
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		return s.asked

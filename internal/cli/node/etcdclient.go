@@ -24,27 +24,15 @@ type etcdClientOptions struct {
 
 const realEtcdctl = "The real etcdctl is in `ddsctl lab shell`."
 
-// newFormerEtcdClientCommand has the name that the healthchecks in learners' stored copies of labs call.
-func newFormerEtcdClientCommand(con *console.Console) *cobra.Command {
-	cmd := newEtcdClientCommand(con)
-	cmd.Use, cmd.Hidden = "etcdctl", true
-	return cmd
-}
-
 func newEtcdClientCommand(con *console.Console) *cobra.Command {
-	o := etcdClientOptions{endpoints: strings.Split(cmp.Or(os.Getenv("ETCDCTL_ENDPOINTS"), "http://127.0.0.1:2379"), ","), timeout: 5 * time.Second}
+	endpoints := cmp.Or(os.Getenv("ETCDCTL_ENDPOINTS"), "http://127.0.0.1:2379")
+	o := etcdClientOptions{endpoints: strings.Split(endpoints, ","), timeout: 5 * time.Second}
 	cmd := command.Group("etcd-client", "Read and write keys in etcd, for healthchecks and the checks of labs",
 		"Reads and writes keys in etcd. This is a part of ddsctl with a few commands.\n"+realEtcdctl,
-		o.get(con), o.put(con), o.del(con), o.watch(con),
-		o.command("move-leader MEMBER", "Transfer the leadership to another member", 1, func(ctx context.Context, c *etcdclient.Client, args []string) error {
-			return c.MoveLeader(ctx, con.Stdout, args[0])
-		}),
-		command.Group("member", "Manage the members of the cluster", "Manages the members of the cluster.", o.command("list", "List the members", 0, func(ctx context.Context, c *etcdclient.Client, _ []string) error {
-			return c.Members(ctx, con.Stdout)
-		})),
-		command.Group("endpoint", "Inspect the endpoints", "Inspects the endpoints.", o.command("status", "Show the status of each endpoint", 0, func(ctx context.Context, c *etcdclient.Client, _ []string) error {
-			return c.Status(ctx, con.Stdout)
-		})),
+		o.get(con), o.put(con), o.del(con), o.watch(con), o.moveLeader(con),
+		command.Group("member", "Manage the members of the cluster", "Manages the members of the cluster.",
+			o.members(con)),
+		command.Group("endpoint", "Inspect the endpoints", "Inspects the endpoints.", o.status(con)),
 	)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 {
@@ -57,8 +45,11 @@ func newEtcdClientCommand(con *console.Console) *cobra.Command {
 	return cmd
 }
 
+// etcdRequest is what a command asks of the cluster.
+type etcdRequest func(ctx context.Context, c *etcdclient.Client, args []string) error
+
 // command returns a command that takes count arguments and sends a single request to the cluster.
-func (o *etcdClientOptions) command(use, short string, count int, ask func(context.Context, *etcdclient.Client, []string) error) *cobra.Command {
+func (o *etcdClientOptions) command(use, short string, count int, ask etcdRequest) *cobra.Command {
 	return &cobra.Command{Use: use, Short: short, Args: command.Positional(cobra.ExactArgs(count)), RunE: func(cmd *cobra.Command, args []string) (err error) {
 		client, err := etcdclient.Connect(o.endpoints)
 		if err != nil {
@@ -77,12 +68,13 @@ func (o *etcdClientOptions) command(use, short string, count int, ask func(conte
 func (o *etcdClientOptions) get(con *console.Console) *cobra.Command {
 	var options etcdclient.GetOptions
 	consistency := "l"
-	cmd := o.command("get KEY", "Print a key and its value", 1, func(ctx context.Context, c *etcdclient.Client, args []string) error {
+	ask := func(ctx context.Context, c *etcdclient.Client, args []string) error {
 		if options.Serializable = consistency == "s"; !options.Serializable && consistency != "l" {
 			return exit.Usagef("unknown consistency: --consistency %s: use l (linearizable) or s (serializable)", consistency)
 		}
 		return c.Get(ctx, con.Stdout, args[0], options)
-	})
+	}
+	cmd := o.command("get KEY", "Print a key and its value", 1, ask)
 	cmd.Flags().BoolVar(&options.Prefix, "prefix", false, "get all keys with this prefix")
 	cmd.Flags().BoolVar(&options.ValueOnly, "print-value-only", false, "print values only")
 	cmd.Flags().BoolVar(&options.KeysOnly, "keys-only", false, "print keys only")
@@ -92,27 +84,47 @@ func (o *etcdClientOptions) get(con *console.Console) *cobra.Command {
 }
 
 func (o *etcdClientOptions) put(con *console.Console) *cobra.Command {
-	return o.command("put KEY VALUE", "Set a key", 2, func(ctx context.Context, c *etcdclient.Client, args []string) error {
+	ask := func(ctx context.Context, c *etcdclient.Client, args []string) error {
 		return c.Put(ctx, con.Stdout, args[0], args[1])
-	})
+	}
+	return o.command("put KEY VALUE", "Set a key", 2, ask)
 }
 
 func (o *etcdClientOptions) del(con *console.Console) *cobra.Command {
 	var prefix bool
-	cmd := o.command("del KEY", "Delete a key", 1, func(ctx context.Context, c *etcdclient.Client, args []string) error {
+	ask := func(ctx context.Context, c *etcdclient.Client, args []string) error {
 		return c.Delete(ctx, con.Stdout, args[0], prefix)
-	})
-	cmd.Flags().BoolVar(&prefix, "prefix", false, "get all keys with this prefix")
+	}
+	cmd := o.command("del KEY", "Delete a key", 1, ask)
+	cmd.Flags().BoolVar(&prefix, "prefix", false, "delete all keys with this prefix")
 	return cmd
 }
 
 func (o *etcdClientOptions) watch(con *console.Console) *cobra.Command {
 	var prefix bool
 	var count int
-	cmd := o.command("watch KEY", "Print every change of a key", 1, func(ctx context.Context, c *etcdclient.Client, args []string) error {
+	ask := func(ctx context.Context, c *etcdclient.Client, args []string) error {
 		return c.Watch(ctx, con.Stdout, args[0], prefix, count)
-	})
+	}
+	cmd := o.command("watch KEY", "Print every change of a key", 1, ask)
 	cmd.Flags().BoolVar(&prefix, "prefix", false, "watch all keys with this prefix")
 	cmd.Flags().IntVar(&count, "count", 0, "exit after this number of changes (0: never)")
 	return cmd
+}
+
+func (o *etcdClientOptions) moveLeader(con *console.Console) *cobra.Command {
+	ask := func(ctx context.Context, c *etcdclient.Client, args []string) error {
+		return c.MoveLeader(ctx, con.Stdout, args[0])
+	}
+	return o.command("move-leader MEMBER", "Transfer the leadership to another member", 1, ask)
+}
+
+func (o *etcdClientOptions) members(con *console.Console) *cobra.Command {
+	ask := func(ctx context.Context, c *etcdclient.Client, _ []string) error { return c.Members(ctx, con.Stdout) }
+	return o.command("list", "List the members", 0, ask)
+}
+
+func (o *etcdClientOptions) status(con *console.Console) *cobra.Command {
+	ask := func(ctx context.Context, c *etcdclient.Client, _ []string) error { return c.Status(ctx, con.Stdout) }
+	return o.command("status", "Show the status of each endpoint", 0, ask)
 }

@@ -106,7 +106,8 @@ func (v *validator) keysOf(g generator) (keys []string) {
 // decode returns the objects of a manifest. It rejects unknown kinds and fields, wrong types and duplicate keys.
 func (v *validator) decode(name string) (objects []runtime.Object) {
 	scheme := runtime.NewScheme()
-	v.problems = append(v.problems, appsv1.AddToScheme(scheme), corev1.AddToScheme(scheme), policyv1.AddToScheme(scheme))
+	v.problems = append(v.problems,
+		appsv1.AddToScheme(scheme), corev1.AddToScheme(scheme), policyv1.AddToScheme(scheme))
 	decoder := serializer.NewCodecFactory(scheme, serializer.EnableStrict).UniversalDeserializer()
 
 	for document := range strings.SplitSeq(v.read(name), "\n---\n") {

@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -70,6 +71,9 @@ func tellResult(
 	tellChecks(con, ex, withFindings(l.nameInCommands(), ex, r, grade.Evidence))
 	for _, text := range r.Obstacles {
 		con.Tell("   this may be in the way: %s", text)
+	}
+	if warning := telemetry.ClientLimitWarning(grade.Evidence.AtClientLimit()); warning != "" {
+		con.Tell("   %s", warning)
 	}
 	if r.Strain != "" {
 		con.Tell("   %s", r.Strain)

@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/egress"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 )
 
@@ -155,6 +156,9 @@ func tellRefused(con *console.Console, o Options, refused egress.Refusals) {
 func tellLimits(con *console.Console, r explore.Result, restart bool) {
 	if r.Strain != "" {
 		con.Say("\n%s", r.Strain)
+	}
+	if warning := telemetry.ClientLimitWarning(r.ClientLimit); warning != "" {
+		con.Say("\n%s", warning)
 	}
 	if r.Stopped != "" {
 		con.Say("\nended early: %s", r.Stopped)

@@ -21,11 +21,11 @@ func TestAConfigurationIsReadStrictly(t *testing.T) {
 	}
 	c, err := ReadConfig(write("leaves: [leaf:8080]\ncopies: 2\ndivisions: [1, 5]\ndeadline: 2s\nhedge: {after: 50ms}\nsuspend_after: 3\n"))
 	require.NoError(t, err)
-	require.Equal(t, Config{Leaves: []string{"leaf:8080"}, Distribution: Documents, Copies: 2, Divisions: []int{1, 5}, Deadline: 2 * time.Second,
-		Partial: PartialServe, Hedge: Hedge{50 * time.Millisecond, 0.1}, SuspendAfter: 3}, c)
+	require.Equal(t, Config{Leaves: []string{"leaf:8080"}, Distribution: Documents, Copies: 2, Divisions: []int{1, 5},
+		Deadline: 2 * time.Second, Partial: PartialServe, Hedge: Hedge{50 * time.Millisecond, 0.1}, SuspendAfter: 3}, c)
 	for _, text := range []string{"", "leaves: []", "leaves: [leaf]", "leafs: [a:1]", "leaves: [a:1]\ndistribution: pages", "leaves: [a:1]\npartial: perhaps",
-		"leaves: [a:1]\ndeadline: -1s", "leaves: [a:1]\ncopies: -1", "leaves: [a:1]\nhedge: {budget: 2}", "leaves: [a:1]\ndivisions: [0]",
-		"leaves: [a:1]\ndistribution: words\ndivisions: [2]"} {
+		"leaves: [a:1]\ndeadline: -1s", "leaves: [a:1]\ncopies: -1", "leaves: [a:1]\nhedge: {budget: 2}",
+		"leaves: [a:1]\ndivisions: [0]", "leaves: [a:1]\ndistribution: words\ndivisions: [2]"} {
 		_, err := ReadConfig(write(text))
 		require.Error(t, err, text)
 	}
