@@ -31,7 +31,7 @@ built() {
 		echo "building $1 from its Go module (once) ..." >&2
 		dir=$(mktemp -d)
 		mkdir -p "$BENCH_CACHE"
-		printf 'module peer\n\ngo 1.26\n' >"$dir/go.mod"
+		printf 'module peer\n\ngo 1.27\n' >"$dir/go.mod"
 		for version in "${@:3}"; do
 			# The file is moved into place once it is complete.
 			if (cd "$dir" && go get "$package@$version" && GOFLAGS='' CGO_ENABLED=0 go build -trimpath \

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/charmbracelet/x/vt"
+	"charm.land/cvt"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -76,7 +76,7 @@ func (h workedHome) Open(context.Context, string) (*Session, error) {
 }
 
 // eye waits until the emulated screen shows something.
-func eye(t *testing.T, screen *vt.SafeEmulator, what string, shows func(text string) bool) {
+func eye(t *testing.T, screen *cvt.SafeEmulator, what string, shows func(text string) bool) {
 	t.Helper()
 	deadline := time.Now().Add(waitTimeout)
 	for !shows(screen.Render()) {
@@ -109,8 +109,8 @@ func (c cooked) Write(b []byte) (int, error) {
 	return len(b), err
 }
 
-func emulator(t *testing.T) *vt.SafeEmulator {
-	screen := vt.NewSafeEmulator(120, 40)
+func emulator(t *testing.T) *cvt.SafeEmulator {
+	screen := cvt.NewSafeEmulator(120, 40)
 	done := make(chan struct{})
 	go func() { // nothing reads the answers to queries
 		defer close(done)

@@ -24,9 +24,17 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
         with:
-          go-version: 1.26.x
+          go-version: 1.27.x
           check-latest: true
           cache: false # root has its own caches
+      - uses: actions/setup-python@e797f83bcb11b83ae66e0230d6156d7c80228e7c # v6.0.0
+        with:
+          python-version-file: .python-version
+      - uses: actions/setup-node@2028fbc5c25fe9cf00d9f06a71cc4710d4507903 # v6.0.0
+        with:
+          node-version: 26
+      - name: Use the runner's JDK 25
+        run: echo "$JAVA_HOME_25_X64/bin" >>"$GITHUB_PATH"
       - name: Let root use this checkout
         run: sudo git config --system --add safe.directory '*'
       - run: sudo --set-home env "PATH=$PATH" "CI_BASE=$CI_BASE" .ci/run
@@ -55,7 +63,7 @@ jobs:
       - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
         timeout-minutes: 10
         with:
-          go-version: 1.26.x
+          go-version: 1.27.x
           check-latest: true
       - run: go vet ./...
         timeout-minutes: 20

@@ -4,12 +4,12 @@ LABEL ddsctl.image=java
 # The Java package needs the man page folder, which the base image lacks.
 RUN mkdir -p /usr/share/man/man1 \
  && apt-get update \
- && apt-get install -y --no-install-recommends openjdk-21-jdk-headless \
+ && apt-get install -y --no-install-recommends openjdk-25-jdk-headless \
  && rm -rf /var/lib/apt/lists/* /var/log/apt /var/log/dpkg.log /usr/share/man/man1 /usr/lib/jvm/*/jmods \
  && mkdir -p /program /data && chown nobody:nogroup /program /data
 
 # The JVM would remember an address for 30 s, and a failed lookup for 10 s. In a lab, both change within a second.
-RUN printf 'networkaddress.cache.%s=0\n' ttl negative.ttl >>/etc/java-21-openjdk/security/java.security
+RUN printf 'networkaddress.cache.%s=0\n' ttl negative.ttl >>/etc/java-25-openjdk/security/java.security
 
 # With the usual classes in the JVM's archive, programs and the compiler start in a fraction of the time.
 COPY files/CompileServer.java files/UsualClasses.java /opt/

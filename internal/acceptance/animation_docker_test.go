@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
+	"charm.land/cvt"
 	"github.com/charmbracelet/x/ansi"
-	"github.com/charmbracelet/x/vt"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/dev/replay"
@@ -129,7 +129,7 @@ func (c *camera) film(length time.Duration) {
 
 // screens returns what the terminal has shown in each frame, with its colours.
 func (c *camera) screens(rows, columns int) (all []string) {
-	emulate(rows, columns, func(terminal *vt.Emulator) {
+	emulate(rows, columns, func(terminal *cvt.Emulator) {
 		output, from := c.all(), 0
 		for _, to := range c.written {
 			_, _ = terminal.WriteString(output[from:to])

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/charmbracelet/x/vt"
+	"charm.land/cvt"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
@@ -23,13 +23,13 @@ import (
 func (s *screen) frame(rows, columns int) string { return s.emulated(rows, columns).String() }
 
 // emulated returns a terminal of the given size that has received all output so far.
-func (s *screen) emulated(rows, columns int) *vt.Emulator {
-	return emulate(rows, columns, func(terminal *vt.Emulator) { _, _ = terminal.WriteString(s.all()) })
+func (s *screen) emulated(rows, columns int) *cvt.Emulator {
+	return emulate(rows, columns, func(terminal *cvt.Emulator) { _, _ = terminal.WriteString(s.all()) })
 }
 
 // emulate creates a terminal of the given size, lets feed write to it, and returns it.
-func emulate(rows, columns int, feed func(*vt.Emulator)) *vt.Emulator {
-	terminal := vt.NewEmulator(columns, rows)
+func emulate(rows, columns int, feed func(*cvt.Emulator)) *cvt.Emulator {
+	terminal := cvt.NewEmulator(columns, rows)
 	drained := make(chan struct{})
 	go func() { _, _ = io.Copy(io.Discard, terminal); close(drained) }() // its replies to queries
 	feed(terminal)

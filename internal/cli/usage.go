@@ -16,7 +16,8 @@ import (
 // printUsage prints the part of a command's help that follows its description.
 func printUsage(con *console.Console, cmd *cobra.Command) error {
 	width := helpWidth(con)
-	text := usage(cmd, width) + section("Global Flags", cmd.InheritedFlags().FlagUsagesWrapped(width))
+	global := cmd.InheritedFlags()
+	text := usage(cmd, width) + section("Global Flags", flagLines(global, flagNames(global), width))
 	if cmd.HasAvailableSubCommands() {
 		text += fmt.Sprintf("\nUse \"%s [command] --help\" for more information about a command.\n", cmd.CommandPath())
 	}
@@ -79,10 +80,14 @@ func commandSections(cmd *cobra.Command) string {
 // shortList is the largest number of flags that the help lists without topics.
 const shortList = 12
 
-func flagSections(cmd *cobra.Command, width int) string {
-	var names []string
-	flags := cmd.LocalFlags()
+func flagNames(flags *pflag.FlagSet) (names []string) {
 	flags.VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
+	return names
+}
+
+func flagSections(cmd *cobra.Command, width int) string {
+	flags := cmd.LocalFlags()
+	names := flagNames(flags)
 	var topics []topic
 	for c := cmd; len(names) > shortList && c != nil && topics == nil; c = c.Parent() {
 		topics = flagTopics[c.CommandPath()]
@@ -95,7 +100,11 @@ func flagLines(flags *pflag.FlagSet, names []string, width int) string {
 	some := pflag.NewFlagSet("", pflag.ContinueOnError)
 	some.SortFlags = false
 	for _, name := range names {
-		some.AddFlag(flags.Lookup(name))
+		shown := *flags.Lookup(name)
+		if shown.Value.Type() == "bool" { // without its method IsBoolFlag, pflag does not append [=true|false]
+			shown.Value = struct{ pflag.Value }{shown.Value}
+		}
+		some.AddFlag(&shown)
 	}
 	return some.FlagUsagesWrapped(width)
 }

@@ -1,6 +1,6 @@
 module example.com/orders
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/ddsctl/ddsctl v0.0.0
