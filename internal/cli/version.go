@@ -16,9 +16,8 @@ func newVersionCommand(con *console.Console) *cobra.Command {
 		Short: "Show the version of ddsctl",
 		Long: `Shows the version of ddsctl, and the commit that it was built from.
 
-No version has been published yet, so this is a development build. Go makes up
-a version for such a build, from the date of its commit. Development builds
-stay compatible with each other: see docs/upgrading.md.`,
+For a development build, Go makes up a version from the date of its commit.
+Development builds stay compatible with each other: see docs/upgrading.md.`,
 		Args: command.Positional(cobra.NoArgs),
 		RunE: func(*cobra.Command, []string) error { return printVersion(con) },
 	}

@@ -59,7 +59,7 @@ hedge:
     All lookups start at once, so a query takes as long as its slowest lookup. If one is late, the root asks a second leaf as well, and uses the
     first response. The query then takes 60 ms plus one lookup, instead of more than 300 ms.
 
-    The deadline is for the case that no leaf responds in time. The result is then partial: it also has verses that lack the missing word. That is
+    The deadline matters if no leaf responds in time. The result is then partial: it also has verses that lack the missing word. That is
     why a short deadline cannot replace hedging.
 
     Here hedging costs 25% more lookups, because a quarter of them are late. If all leaves were late because they are overloaded, it would double

@@ -141,7 +141,7 @@ lesson:
     needs:
       - &own {run: {node: vault, run: [/ddsctl, node, contender, take, contender-1], timeout: 40s}}
       - &reset {run: {node: vault, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/reset"]}}
-      - wait: 2500ms # until the view has shown the owner
+      - wait: 4500ms # the picture of the moment begins 3 s before the fault, and must show the owner
     claims:
       - {text: the old owner has used the vault after the new one began, prints: '(?m)^stale +[1-9]'}
       - {text: contenders that believe they own the vault, expect: "last(stat:contender_holds) == 2"}
@@ -175,7 +175,7 @@ lesson:
     needs:
       - *own
       - *reset
-      - wait: 2500ms # until the view has shown the owner
+      - wait: 4500ms # the picture of the moment begins 3 s before the fault, and must show the owner
     claims:
       - {text: the owner gave up by its own clock, prints: 'no renewal was answered in time\s+does not own the lock any more\s+etcd does not respond'}
       - {text: etcd came back with the old lock, prints: 'the lock still belongs to contender-1'}
