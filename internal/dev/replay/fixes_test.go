@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/recording/builtin"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/draw/card"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
@@ -29,7 +30,7 @@ func showsItsResult(t *testing.T, step moment.Step, verdicts map[string][]exerci
 	own := valueOn(t, drawn, r.Label)
 	if r.Count == "" { // the verdict on a history has several numbers
 		checked := numberIn(t, verdicts[step.Name][r.Check-1].Measured, `([\d.]+)`)
-		assert.Equal(t, strings.TrimSpace(fmt.Sprint(numfmt.Rounded(checked), " ", r.Unit)), own)
+		assert.Equal(t, card.Number(card.WithFix, r.Label, numfmt.Rounded(checked), r.Unit).Text, own)
 	}
 }
 

@@ -334,6 +334,8 @@ exercises:
         - *works
         # The fault below cannot choose the worst moment.
         - text: it outlasts an outage of 3 s that starts just before a renewal
+          figure: tolerated outage
+          unit: ms
           command: {node: contender-1, run: [python3, /app/check.py, outlasts], timeout: 30s, match: 'outage of (\d+) ms', number: {min: 3001}}
         - text: a real outage of three seconds changes nothing, and there is only one owner
           steps:
