@@ -47,7 +47,7 @@ type Entry struct {
 // Names returns everything that a search finds the lab by, except for its summary.
 func (e Entry) Names() []string {
 	own := []string{e.Slug, e.Title, e.Pattern, e.Section}
-	return slices.Concat(e.Terms.All(), own, OtherNames(e.Slug))
+	return slices.Concat(e.Terms.All(), own, OtherNames(e.Slug), synonymsOf(e.Terms.All()))
 }
 
 // Catalogue returns the embedded labs in the order of the book. It reads only the header of each lab.yaml.

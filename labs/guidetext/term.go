@@ -26,9 +26,9 @@ func TermSearch(query string, names []string, description string) TermMatch {
 	}
 
 	text := strings.ToLower(strings.Join(names, "\n") + "\n" + description)
-	known := stems(text)
+	known := roots(text)
 	for word := range strings.FieldsSeq(strings.ToLower(query)) {
-		if !strings.Contains(text, word) && !containsAll(known, stems(word)) {
+		if !strings.Contains(text, word) && !containsAll(known, roots(word)) {
 			return None
 		}
 	}
@@ -97,6 +97,27 @@ func stems(text string) []string {
 	words := strings.FieldsFunc(apostrophes.Replace(strings.ToLower(text)), isSeparator)
 	for i, word := range words {
 		words[i] = americanSpelling(stem(word))
+	}
+	return words
+}
+
+// roots is like stems, but also returns the same string for the forms of a verb, such as hedged and hedging, and for
+// its nouns, such as balancer and election.
+func roots(text string) []string {
+	const minLength = 4 // "user" is no form of "us"
+
+	words := stems(text)
+	for i, word := range words {
+		for _, ending := range []string{"ing", "ed", "er", "ion"} {
+			if rest, found := strings.CutSuffix(word, ending); found && len(rest) >= minLength {
+				word = stem(rest)
+				break
+			}
+		}
+		if n := len(word); n >= minLength && word[n-1] == word[n-2] { // as in logging
+			word = word[:n-1]
+		}
+		words[i] = word
 	}
 	return words
 }

@@ -21,6 +21,16 @@ func TestASearchToleratesPluralsHyphensAndWordOrder(t *testing.T) {
 	}
 }
 
+func TestASearchFindsOtherFormsOfAWord(t *testing.T) {
+	names := []string{"hedged request", "load balancing", "leader election", "log", "retry", "user"}
+	for query, want := range map[string]TermMatch{
+		"hedging": Mentioned, "load balancers": Mentioned, "electing leaders": Mentioned, "logging": Mentioned,
+		"retrying": Mentioned, "using": None, "load shedding": None,
+	} {
+		assert.Equal(t, want, TermSearch(query, names, ""), query)
+	}
+}
+
 func TestATextUsesATermOnlyAsWholeWordsInOrder(t *testing.T) {
 	assert.True(t, UsesTerm("Two *Consumer\ngroups* read it.", "consumer group"))
 	assert.False(t, UsesTerm("A group of consumers", "consumer group"))

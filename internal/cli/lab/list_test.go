@@ -12,6 +12,47 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 )
 
+func TestTheUsualWordsForAPatternFindItsLab(t *testing.T) {
+	catalogue, err := labs.Catalogue()
+	require.NoError(t, err)
+
+	for want, queries := range map[string][]string{
+		"alerting":           {"monitoring", "observability"},
+		"caching-layer":      {"cache", "cached", "cache stampede"},
+		"circuit-breaker":    {"circuit breaking"},
+		"concurrent-updates": {"CAS", "optimistic locking"},
+		"doc-search":         {"hedging", "request hedging", "scatter-gather"},
+		"etcd-locks":         {"mutex", "distributed locking", "fencing"},
+		"faas-2fa":           {"idempotent", "deduplication"},
+		"faas-decorator":     {"serverless", "function as a service"},
+		"kafka-pubsub":       {"pub/sub", "pubsub", "message queue", "message broker"},
+		"queue-autoscaling":  {"autoscaler", "auto-scaling"},
+		"rate-limiting":      {"rate limiter", "throttling"},
+		"replicated-service": {"load balancer", "load balance", "reverse proxy"},
+		"retry-storm":        {"retries", "retrying"},
+		"sharding-proxy":     {"partitioning", "consistent hash"},
+		"ssl-termination":    {"SSL offloading"},
+		"video-thumbnailer":  {"job queue", "task queue", "DLQ"},
+	} {
+		for _, query := range queries {
+			found := slugsMatching(t, catalogue, query)
+			assert.Contains(t, found, want, query)
+			assert.Less(t, len(found), len(catalogue)/3, query)
+		}
+	}
+	assert.Empty(t, slugsMatching(t, catalogue, "saga"), "no lab teaches it")
+}
+
+func slugsMatching(t *testing.T, catalogue []labs.Entry, query string) (slugs []string) {
+	found, err := matching(catalogue, query)
+	require.NoError(t, err)
+
+	for _, lab := range found {
+		slugs = append(slugs, lab.Slug)
+	}
+	return slugs
+}
+
 func TestTheNameOfEachPatternFindsTheLabsThatItsEntryLists(t *testing.T) {
 	page, err := os.ReadFile("../../../docs/patterns.md")
 	require.NoError(t, err)
@@ -29,13 +70,7 @@ func TestTheNameOfEachPatternFindsTheLabsThatItsEntryLists(t *testing.T) {
 
 		name, _, _ := strings.Cut(entry[1], ":")
 		for _, query := range []string{entry[1], strings.ToLower(name)} {
-			found, err := matching(catalogue, query)
-			require.NoError(t, err)
-
-			var slugs []string
-			for _, lab := range found {
-				slugs = append(slugs, lab.Slug)
-			}
+			slugs := slugsMatching(t, catalogue, query)
 			assert.Subset(t, slugs, listed, query)
 			assert.Less(t, len(slugs), len(catalogue)/2, query)
 		}
