@@ -80,7 +80,7 @@ func TestWithoutAnEngineRecordedTablesAndTheDoctorEndOnUsefulAdvice(t *testing.T
 	start := withoutEngine(t, t.TempDir())
 
 	s := start("experiment", "sharded-redis")
-	s.waitFor(`(?s)comes from a recording.*ddsctl doctor`)
+	s.waitFor(`(?s)come from a recording.*ddsctl doctor`)
 	assert.Equal(t, exit.Unreachable, s.end())
 	assert.NotContains(t, s.all(), "error:")
 

@@ -62,7 +62,8 @@ matching command. Space pauses the dashboard, and lets you go back in time.
 Press ? for the list of keys.
 
 If no lab is running, the dashboard opens the catalogue. Without an engine, it
-offers a recording of the lab's first experiment, with the same keys.`,
+offers a recording of the lab's first experiment. In a recording, you can look
+around and go back in time, but keys that change the lab need a live one.`,
 		Example: `  ddsctl dash                                     the running lab, or the catalogue
   ddsctl dash sharded-redis --record demo.cast    record the screen, for asciinema and --replay
   ddsctl dash --record demo.jsonl.zst             record the data instead, compressed, for --replay

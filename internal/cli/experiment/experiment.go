@@ -20,7 +20,7 @@ func NewCommand(ws *workspace.Workspace) *cobra.Command {
 		Long: `Applies the same failure to each design, and prints a table that compares them
 with the control. It runs all experiments of the lab, or the one with this NAME.
 It works on a private copy, so your running lab and your files stay as they are.
-Without a container engine, it prints the recorded table of a catalogue lab.
+Without a container engine, it prints the recorded tables of a catalogue lab.
 
 With --before, it tests a change to a Compose project in Git. That revision is
 the control, and the working tree is the design. Both go through at least five
@@ -32,7 +32,8 @@ Without --fault, the two are compared in the experiments of lab.yaml.
 
 The exit code is 0 if each design has done what it should, 4 if one has not, and
 1 if the experiment could not tell. A change should help, unless you add
---should not-harm, which suits most pull requests.` + command.WhichTest,
+--should not-harm, which suits most pull requests. Without a container engine,
+the exit code is 3, even if recorded tables were printed.` + command.WhichTest,
 		Example: `  ddsctl experiment sharded-redis
   ddsctl experiment circuit-breaker -o markdown > table.md
   ddsctl experiment . --before main --fault 'pause db' --target http://web:8080/

@@ -96,7 +96,10 @@ func Run(ctx context.Context, ws *workspace.Workspace, o Options) error {
 
 	r.conclude()
 	failure := r.print(ws.Console, o.Format)
-	if failure == nil && r.Experiments[0].Recorded && builtin.CanReplace(ws.Console, err, lab.Slug) {
+
+	// A script still gets the error of an engine that is there but does not work.
+	isOffer := builtin.NothingListens(err) || builtin.CanReplace(ws.Console, err, lab.Slug)
+	if failure == nil && r.recorded() && isOffer {
 		ws.Say("\n" + builtin.ForLiveLabs)
 		return exit.Status(exit.Code(err))
 	}

@@ -23,13 +23,16 @@ func (r report) markdown() string {
 		}
 
 		blocks = append(blocks, "### "+escaped(r.Lab+", "+e.heading), escaped(e.About), e.markdownTable(),
-			escaped(e.Condition), escaped(e.unmeasuredPrice), escaped(e.Problem), strings.Join(verdicts, "\n"),
+			escaped(e.Condition), escaped(e.unmeasuredPrice), escaped(e.ownProblem()), strings.Join(verdicts, "\n"),
 			escaped(e.Worth))
 		if e.Change != nil {
 			blocks = append(blocks, e.Change.markdownNotes()...)
 		}
 	}
 
+	if r.recorded() {
+		blocks = append(blocks, recordedNote)
+	}
 	if len(r.Refused) > 0 {
 		blocks = append(blocks, "### Refused connections", codeBlock(strings.Split(r.Refused.String(), "\n")...))
 	}

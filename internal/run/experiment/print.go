@@ -27,6 +27,9 @@ func (r report) print(con *console.Console, format string) error {
 		for _, e := range r.Experiments {
 			e.tell(con)
 		}
+		if r.recorded() {
+			con.Tell("\n%s", strings.Join(wordwrap.Paragraph(recordedNote, con.Width(con.Stdout)), "\n"))
+		}
 		if len(r.Refused) > 0 {
 			con.Tell("\n%s", r.Refused)
 		}
@@ -63,8 +66,10 @@ func (r result) tell(con *console.Console) {
 	paragraph("", "", r.Condition)
 	paragraph("", "", r.unmeasuredPrice)
 
-	con.Tell("")
-	paragraph("", "", r.Problem)
+	if !r.Recorded { // a recording has no verdicts to set apart
+		con.Tell("")
+	}
+	paragraph("", "", r.ownProblem())
 	for _, d := range r.judged() {
 		paragraph(con.Mark(d.Verdict)+"  ", "   ", d.claim())
 		paragraph("   ", "   ", d.Why)

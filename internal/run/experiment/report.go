@@ -114,11 +114,25 @@ func resultOf(table experiment.Table) result {
 	return r
 }
 
+// recordedNote is the Problem of every recorded result. The formats for people print it once, below the last table.
+const recordedNote = "These results come from a recording. A live run needs a container engine."
+
+// recorded reports whether the tables come from a recording. Either all of them do, or none.
+func (r report) recorded() bool { return len(r.Experiments) > 0 && r.Experiments[0].Recorded }
+
+// ownProblem returns the Problem, unless it is the note that all recorded tables share.
+func (r result) ownProblem() string {
+	if r.Recorded {
+		return ""
+	}
+	return r.Problem
+}
+
 // recordedResultOf withholds the verdicts, because a recording proves nothing about this machine or these files.
 func recordedResultOf(table experiment.Table) result {
 	r := resultOf(table)
 	r.Recorded, r.heading = true, experiment.Heading(table.Experiment, true)
-	r.withhold("This table comes from a recording, because this machine has no container engine.")
+	r.withhold(recordedNote)
 	return r
 }
 

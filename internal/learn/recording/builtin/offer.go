@@ -25,7 +25,7 @@ func Offer(ctx context.Context, con *console.Console, failure error, slug string
 	switch {
 	case errors.Is(failure, engine.ErrPermission):
 		question += " A live lab needs access to Docker."
-	case nothingListens(failure):
+	case NothingListens(failure):
 		question += " A live lab needs Docker."
 	default:
 		failure = exit.Status(con.Report(ctx, failure))
@@ -37,8 +37,8 @@ func Offer(ctx context.Context, con *console.Console, failure error, slug string
 	return cmp.Or(ctx.Err(), failure)
 }
 
-// nothingListens reports whether the engine's client has declared the engine absent.
-func nothingListens(failure error) bool {
+// NothingListens reports whether a command has failed because the engine is not installed, or not started.
+func NothingListens(failure error) bool {
 	var absent interface{ NothingListens() }
 	return errors.As(failure, &absent)
 }
