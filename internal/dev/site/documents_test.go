@@ -67,7 +67,7 @@ func pagesOfCourse(t *testing.T) (pages []labPage) {
 
 func TestTheHomePageAsksTheFirstLabAndThenTheRestOfTheShortPath(t *testing.T) {
 	site, pages := files{}, pagesOfCourse(t)
-	require.NoError(t, site.addHome(pages, repository{"someone", "ddsctl"}))
+	require.NoError(t, site.addHome(pages))
 	var asked, shortPath []string
 	for _, found := range regexp.MustCompile(`It dies. \*\*Is (\S+) up\?\*\*`).FindAllSubmatch(site[homePage], -1) {
 		asked = append(asked, string(found[1]))
@@ -80,7 +80,7 @@ func TestTheHomePageAsksTheFirstLabAndThenTheRestOfTheShortPath(t *testing.T) {
 	require.ElementsMatch(t, shortPath, asked)
 	require.Equal(t, "sharded-redis", asked[0])
 	require.Contains(t, string(site[homePage]), `data-cast="labs/ch03-ambassadors/sharded-redis/run"`)
-	require.Contains(t, string(site[homePage]), "git clone https://github.com/someone/ddsctl.git")
+	require.Contains(t, string(site[homePage]), "[Install](docs/install.md)")
 }
 
 func TestACardHasItsQuestionAsTheTitleAboveItsPicture(t *testing.T) {

@@ -26,15 +26,14 @@ func tourOf(pages []labPage) ([]labPage, error) {
 }
 
 // addHome replaces the README, which is for readers with a checkout, with a page for visitors.
-func (site files) addHome(pages []labPage, r repository) error {
+func (site files) addHome(pages []labPage) error {
 	tour, err := tourOf(pages)
 	if err != nil {
 		return err
 	}
 	site[homePage], err = render("home.tmpl", struct {
-		Tour           []labPage
-		Labs           int
-		Source, Folder string
-	}{tour, len(pages), r.address(), r.name})
+		Tour []labPage
+		Labs int
+	}{tour, len(pages)})
 	return err
 }

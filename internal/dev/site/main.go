@@ -54,7 +54,7 @@ func run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	if err := site.addHome(pages, repository); err != nil {
+	if err := site.addHome(pages); err != nil {
 		return err
 	}
 	if err := site.addGallery(pages); err != nil {

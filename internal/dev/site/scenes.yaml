@@ -7,6 +7,8 @@ https-sidecar:
   ask: >-
     An nginx sidecar terminates TLS for a service. It gets 65 requests per second from browsers, and 40 from scripts
     that skip certificate validation. Then its certificate expires. What percentage of all requests fail?
+  replies:
+    low: A browser that cannot verify the certificate sends no request at all, so all of its requests fail.
   cure: {step: rotate, change: The sidecar gets a new certificate. The service behind it is not touched.}
 
 config-sidecar:
