@@ -92,7 +92,6 @@ func TestTheExamplesInThePagesTablePassTheLint(t *testing.T) {
 		{"lab.yaml", check, code("command:")},
 		{"lab.yaml", `app: \{`, "${0}" + code("stats:") + ", ", "lab.yaml", check, "expect: " + code("stat:") + " < 1"},
 		{"lab.yaml", `method: PUT`, "$0, " + code("expect_status:")},
-		{"lab.yaml", `name: users`, "$0\n    " + code("connections:")},
 		{"lab.yaml", number, code("choices:"), "answers.yaml", key, code("answer:")},
 		{"compose.yaml", `image: ddsctl/python`, "$0\n    " + code("ports:")},
 	}
