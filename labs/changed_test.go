@@ -32,7 +32,7 @@ func TestACopyKnowsWhichFilesWereChanged(t *testing.T) {
 	require.Empty(t, changed(other), "a project of one's own has no original")
 }
 
-// A copy from an earlier version of ddsctl has other salts than a copy from this one.
+// Two copies of the same lab can have different salts.
 func TestOtherSealsAreNoChange(t *testing.T) {
 	dir := t.TempDir()
 	_, err := InitForLearner(t.Context(), "sharded-redis", dir)

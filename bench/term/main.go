@@ -1,6 +1,5 @@
 // Command term fills a class for bench/class.sh. Each student answers the measured question of sharded-redis in each of
-// the lecturer's labs, with real evidence that has its own times and IDs. Like a released ddsctl, it stores no
-// judgements.
+// the lecturer's labs, with real evidence that has its own times and IDs. It stores no judgements.
 //
 //	term DATA < EVIDENCE
 package main

@@ -208,7 +208,7 @@ func TestALecturersIncidentsAreGradedByTheirOwnFile(t *testing.T) {
 	}
 	c.solve(c.ada, "incident-lect-stale", versions["lect-stale"], "replica frozen")
 	c.solve(c.ada, "incident-sharded-redis", versions["sharded-redis"], "redis-1 dead")
-	c.solve(c.bob, "incident-lect-stale", "", "replica frozen") // an older ddsctl names no version
+	c.solve(c.bob, "incident-lect-stale", "", "replica frozen") // the version is optional
 	c.solve(c.bob, "incident-sharded-redis", "", "redis-2 dead")
 	var marks []string
 	for _, m := range c.settled().Marks {

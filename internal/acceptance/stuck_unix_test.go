@@ -57,7 +57,7 @@ func silentSocket(t *testing.T) (host string, requests chan string) {
 	}), requests
 }
 
-// A shell starts its background jobs with SIGINT ignored. Released versions stop anyway, and scripts wait for that.
+// A shell starts its background jobs with SIGINT ignored. ddsctl stops anyway, and scripts wait for that.
 func TestAScriptCanStopItsBackgroundJobWithSIGINT(t *testing.T) {
 	host, requests := silentSocket(t)
 	job := `trap "" INT; exec ddsctl --host "$0" scenario run shard-loss`

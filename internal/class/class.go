@@ -63,12 +63,12 @@ type Submission struct {
 	Exercises map[string]Exercise `json:"exercises"`
 	// Evidence is the data collected from the lab when an exercise was passed, by exercise.
 	Evidence map[string]Evidence `json:"evidence,omitempty"`
-	// Answers are those to questions, by exercise and in their order. Older versions leave them out.
+	// Answers are those to questions, by exercise and in their order. They may be missing.
 	Answers map[string][]Answer `json:"answers,omitempty"`
-	// Parts is the evidence of tasks that are done only in part, by exercise. Older versions leave it out.
+	// Parts is the evidence of tasks that are done only in part, by exercise. It may be missing.
 	Parts map[string]Evidence `json:"parts,omitempty"`
 	// Attempts has the source of the last attempt at tasks that are not passed yet, by exercise. It earns no points,
-	// and a class keeps only the newest one. Older versions leave it out.
+	// and a class keeps only the newest one. It may be missing.
 	Attempts map[string]Evidence `json:"attempts,omitempty"`
 	// Import is set by the instructor, if the submission is from a file. It is no part of the Record's digest.
 	Import *Import `json:"import,omitempty"`

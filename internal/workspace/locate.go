@@ -194,7 +194,7 @@ func (ws *Workspace) RequireReplaceable(ctx context.Context, l Lab, ref string) 
 	return l.startedElsewhere(ref)
 }
 
-// disposable is like Lab.Disposable, but also recognizes a teaching lab that an earlier release has started.
+// disposable is like Lab.Disposable, but also recognizes a teaching lab by its files if its labels do not tell.
 func (ws *Workspace) disposable(ctx context.Context, l Lab) bool {
 	if l.Disposable() {
 		return true

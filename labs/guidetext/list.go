@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Terms is a list of terms, and an array in JSON and YAML. Unlike a slice, it keeps a released struct comparable.
+// Terms is a list of terms, and an array in JSON and YAML. Unlike a slice, it keeps a struct comparable.
 type Terms string
 
 // All returns the terms.

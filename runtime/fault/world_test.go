@@ -30,7 +30,7 @@ type world struct {
 	noPrograms bool  // the images have neither a shell nor ddsctl
 	resident   int64 // bytes of memory that a stress gets
 	noShell    bool  // the images have no shell
-	oldHelper  bool  // the wire helper is from an older ddsctl
+	oldHelper  bool  // the wire helper does not know the command
 
 	throttled int64 // how often a CPU limit has stopped each node
 	fillCode  int   // the exit code of filling a disk

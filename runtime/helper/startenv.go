@@ -20,7 +20,7 @@ const (
 	StartVariablesLabel = "ddsctl.variables"
 	// StartVariablesFile contains the variables as a JSON object.
 	StartVariablesFile = "/etc/ddsctl/variables.json"
-	// OverriddenVariablesFile contains Variables.Overridden in the same form. Earlier releases did not write it.
+	// OverriddenVariablesFile contains Variables.Overridden in the same form. The file may be missing.
 	OverriddenVariablesFile = "/etc/ddsctl/overridden.json"
 
 	extension = "x-ddsctl-variables"

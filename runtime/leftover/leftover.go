@@ -1,4 +1,4 @@
-// Package leftover finds and removes what a killed or older ddsctl left on this machine and in its engine, and nothing
+// Package leftover finds and removes what ddsctl has left behind on this machine and in its engine, and nothing
 // else: labs that are not running any more, partially created labs, kernel tables and devices without an owner, locks
 // without a holder, and unfinished files.
 //

@@ -86,7 +86,7 @@ func (p folderProject) existing(volumes map[string]string) []string {
 	return paths
 }
 
-// startAsReleased starts the project as earlier releases did, which left anonymous volumes to the engine.
+// startAsReleased starts the project with anonymous volumes that the engine creates and names.
 func (p folderProject) startAsReleased() map[string]string {
 	p.start(database)
 	desired, err := plan.Want(p.spec(database))

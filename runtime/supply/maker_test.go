@@ -90,7 +90,7 @@ func (s *sharedEngine) ensure(r supply.Request) (id string) {
 	return ids[r.Ref]
 }
 
-// build builds an image without a seal, as another tool does, or an earlier ddsctl with its labels.
+// build builds an image without a seal, as another tool does. It may still have ddsctl's labels.
 func (s *sharedEngine) build(ref, dockerfile string, labels map[string]string) (id string) {
 	s.edit()
 	files := fstest.MapFS{"Dockerfile": {Data: []byte(dockerfile)}, "version": {Data: fmt.Append(nil, s.version)}}

@@ -13,7 +13,7 @@ import (
 
 const (
 	// labelAnonymous lists the anonymous volumes that hold the data of a container, separated by commas. The list is
-	// usually empty, because ddsctl names the volumes of a user's project. Earlier releases did not, and set no label.
+	// usually empty, because ddsctl names the volumes of a user's project. A container may lack the label.
 	labelAnonymous = "ddsctl.anonymous-volumes"
 	// unlisted is an entry of that list. It stands for the volumes that the engine has created with the container.
 	unlisted = "*"

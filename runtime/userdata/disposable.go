@@ -19,10 +19,10 @@ const (
 	LabelDisposable = "ddsctl.disposable"
 
 	disposableExtension = "x-ddsctl-disposable"
-	// catalogue is the value of engine.LabelSource for built-in labs. Earlier releases did not set LabelDisposable.
+	// catalogue is the value of engine.LabelSource for built-in labs. Their objects may lack LabelDisposable.
 	catalogue = "catalogue"
-	// declared is the value of LabelDisposable in a teaching lab. One release wrote "true", and took any project with
-	// a guide.md for a teaching lab.
+	// declared is the value of LabelDisposable in a teaching lab. The value "true" does not count, because a user's
+	// project with a guide.md can have it too.
 	declared = "declared"
 )
 

@@ -104,7 +104,7 @@ func holdsData(state engine.State, v engine.Volume) bool {
 		isUsersNode := func(c engine.Container) bool { return ours(c.Labels) && !DisposableContainer(c) }
 		return !disposable(v.Labels) || slices.ContainsFunc(state.Containers, isUsersNode)
 	case v.Labels[engine.LabelSource] == "" && !disposable(v.Labels):
-		// Earlier releases recorded only the project's name with an anonymous volume.
+		// An anonymous volume may be labelled with only the project's name, so the containers decide.
 		state.Volumes = nil
 		return !Disposable(state)
 	}

@@ -182,7 +182,7 @@ func TestWrongAnswersCostWhatTheInstructorDecided(t *testing.T) {
 			l.hand("deleted", "straggler", 1001, right("d"))
 			require.Equal(t, c.want, l.points("deleted"))
 
-			// An older ddsctl reports the attempts only, and all points. Without a rule of the instructor, they stand.
+			// A submission may have only the attempts, and all points. Without an instructor's rule, they stand.
 			e = right("o")
 			e.Attempts, e.Wrong = c.wrong+1, nil
 			l.hand("old", "straggler", 1000, e)

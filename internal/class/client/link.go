@@ -21,7 +21,7 @@ type Link struct {
 // pasted undoes what programs do to the & of a link: JSON, HTML, and the link's own form for shells.
 var pasted = strings.NewReplacer(`\u0026`, "&", "&amp;", "&", "%26", "&")
 
-// ParseLink parses a link as the server prints it, and as older versions printed it. The token may be missing.
+// ParseLink parses a link whose parameters are separated by %26 or by &. The token may be missing.
 func ParseLink(text string) (Link, error) {
 	text = strings.Trim(strings.Join(strings.Fields(text), ""), `'"<>‘’“”`) // a mail program may have wrapped the line
 	before, after, _ := strings.Cut(text, "#")
@@ -41,9 +41,9 @@ func ParseLink(text string) (Link, error) {
 }
 
 // String returns the link for a path of the server. It has no character that a shell would interpret, so it can be
-// pasted without quotes. In particular, each & is written as %26. The ^ near the end is for ddsctl cf081d7: because a URL
-// should not contain it, that version encodes the whole part after the # again, and so finds each & as well. It is not
-// the last character, because cmd.exe would then wait for another line.
+// pasted without quotes. In particular, each & is written as %26. The ^ near the end is for a client that splits
+// url.URL.EscapedFragment: because a URL should not contain it, the whole part after the # is encoded again, which
+// restores each &. It is not the last character, because cmd.exe would then wait for another line.
 func (l Link) String(path string) string {
 	text := l.Server + path + "#token=" + url.QueryEscape(l.Token)
 	if l.Pin != "" {

@@ -39,7 +39,7 @@ func TestALinkThatWasCutIsNamedAsSuch(t *testing.T) {
 	require.Empty(t, whole.Personal())
 }
 
-// released reads a link as ddsctl cf081d7 does, which students may still have.
+// released reads a link as a client does that splits the escaped fragment at each &.
 func released(text string) (Link, error) {
 	u, err := url.Parse(strings.TrimSpace(text))
 	if err != nil {

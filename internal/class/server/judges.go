@@ -101,7 +101,7 @@ func (s *Server) judgesAtOnce() int {
 	return 1
 }
 
-// judgeEvidence judges queued evidence until ctx ends. That includes all evidence in the class of an older ddsctl.
+// judgeEvidence judges queued evidence until ctx ends. That includes all stored evidence without a judgement.
 func (s *Server) judgeEvidence(ctx context.Context) {
 	if s.live.wait(ctx) != nil { // the stored judgements come first
 		return

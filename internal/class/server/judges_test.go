@@ -57,7 +57,7 @@ func TestEvidenceIsJudgedOnceEvenIfTheMigrationIsKilled(t *testing.T) {
 	dir := t.TempDir()
 	kept, err := store.Embedded(t.Context(), dir)
 	require.NoError(t, err)
-	for i := range students { // as a released version has stored them
+	for i := range students { // stored without judgements
 		id := fmt.Sprintf("%016x", i)
 		require.NoError(t, kept.Join(t.Context(), class.Student{ID: id, Name: id, Secret: secret.Hash("x")}))
 		_, _, err := kept.Submit(t.Context(), id, claim(t, 3, id, true), time.Now())

@@ -17,7 +17,7 @@ import (
 // variable is a part of a route that the client chooses, such as {student}.
 var variable = regexp.MustCompile(`\{[^$}]*\}`)
 
-// TestEveryReleasedRouteIsServed holds the server to the routes that its released versions had: older clients use them.
+// TestEveryReleasedRouteIsServed checks that the server has every route that a checkpoint lists.
 func TestEveryReleasedRouteIsServed(t *testing.T) {
 	lists, err := filepath.Glob("../../../testdata/released/*/routes.json")
 	require.NoError(t, err)

@@ -70,7 +70,7 @@ func TestNobodyJoinsAsSomebodyElseOfTheRoster(t *testing.T) {
 	_, err = r.client("").JoinPersonally(t.Context(), links["1"].Token, secret.Token())
 	require.Equal(t, http.StatusConflict, status(t, err))
 	require.ErrorContains(t, err, "Hannah Müller has already joined with this link on another machine")
-	// The first released program also joins with a personal link. The server then makes the secret.
+	// A client may join with a personal link and no secret of its own. The server then creates the secret.
 	old, err := r.client("").Join(t.Context(), links["2"].Token, "whatever")
 	require.NoError(t, err)
 	require.Equal(t, "Hannah Müller", old.Name)

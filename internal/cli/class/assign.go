@@ -263,7 +263,7 @@ func printAssignments(ctx context.Context, con *console.Console, c *client.Clien
 		if group != "" {
 			return "group " + group
 		}
-		return names[student] // "" if an older release has removed the student, but not the rule
+		return names[student] // "" if the rule is for a student who was removed
 	}
 
 	classLabs := taught.NewLabs(ctx, c)

@@ -121,8 +121,7 @@ func classJoin(ctx context.Context, con *console.Console, link client.Link, name
 	return keepMember(ctx, con, link, joined, false)
 }
 
-// cut explains an error that a link without its second part causes: a shell ends an unquoted link of an older ddsctl at
-// the &.
+// cut explains an error that a link without its second part causes: a shell ends an unquoted link at an &.
 func cut(link client.Link, err error) error {
 	if link.Pin == "" && strings.Contains(err.Error(), "x509:") {
 		return hint.Wrap(err, "the link may have lost its end, because a shell cuts it at the &: copy the whole link and put it in single quotes")

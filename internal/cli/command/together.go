@@ -28,7 +28,7 @@ func Needs(cmd *cobra.Command, flag string, others ...string) {
 }
 
 // Unused warns about each of the flags that was given. when describes the case in which they have no effect.
-// It is not an error, because the command lines of released versions must keep working.
+// It is not an error, because scripts that pass such a flag must keep working.
 func Unused(cmd *cobra.Command, when string, flags ...string) {
 	con := consoleOf(cmd)
 	for _, flag := range flags {

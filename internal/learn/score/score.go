@@ -136,8 +136,8 @@ func (s Sheet) KeepSource(ex format.Exercise, source []exercise.SourceFile) erro
 	return member.KeepAttempt(text, ex.Worth())
 }
 
-// provesPart reports whether an attempt that has not passed is the evidence for the points of a task. Older versions
-// kept none, so an attempt that only repeats the best one may be needed, too.
+// provesPart reports whether an attempt that has not passed is the evidence for the points of a task. Stored progress
+// may have none, so an attempt that only repeats the best one may be needed, too.
 func (s Sheet) provesPart(ex format.Exercise, r exercise.Result, state progress.Exercise) bool {
 	if state.Passed != nil || r.Points == 0 || r.Points < state.Best {
 		return false

@@ -39,7 +39,7 @@ func Lint(ctx context.Context, ws *workspace.Workspace, ref string, trust bool) 
 	return problems
 }
 
-// namesInFigures warns of the names in figures that no run has. Released versions accept them, so they are no errors.
+// namesInFigures warns of the names in figures that no run has. Such a scenario still runs, so they are not errors.
 func namesInFigures(ctx context.Context, found library.Found, trust bool) (warnings diag.Problems) {
 	s, known := found.Scenario, namecheck.Known{Services: map[string]int{}}
 	for _, spec := range s.Workloads {

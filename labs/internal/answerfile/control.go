@@ -62,7 +62,7 @@ func (s Entry) hasNumber() bool         { return s.Model != nil && s.Model.Numbe
 func (s Entry) hasPersonalNumber() bool { return s.Model != nil && s.Model.Personal != "" }
 
 // appendToNumber adds the sealed values of a question about a number to its mappings predict and personal, the later
-// one first. A mapping in flow style gets no control, because released versions copy such a lab.
+// one first. A mapping in flow style gets no control, and the lab is copied without one.
 func (s Entry) appendToNumber(lab *format.Lab, lines []string, at string, e format.Exercise) ([]string, error) {
 	type entry struct {
 		path, key string

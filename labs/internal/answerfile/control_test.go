@@ -62,7 +62,7 @@ func TestLintRefusesAToleranceThatIncludesAWrongNumber(t *testing.T) {
 	sources, err := fs.Glob(os.DirFS("../.."), "ch*/https-sidecar")
 	require.NoError(t, err)
 	for _, c := range []struct{ folder, answers, want string }{
-		{"own", "solution: {number: 33}", `^$`}, // a lab for a released version
+		{"own", "solution: {number: 33}", `^$`}, // wrong numbers are optional
 		{"own", "solution: {number: 33}\n  wrong_numbers: [25, 35]", `^$`},
 		{"own", "solution: {number: 33}\n  wrong_numbers: [25, 34]",
 			`lab.yaml:14:\d+: exercise count: the tolerance accepts 32 to 34, and so the wrong number 34`},

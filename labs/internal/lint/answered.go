@@ -11,7 +11,7 @@ import (
 )
 
 // answeredBy reports the questions with choices that promise a result, but have nothing that shows it. A missing key
-// is only a warning, and none in a lab that is older than the key.
+// is only a warning, and none in a lab that never uses the key.
 func (l *linter) answeredBy(guide string) {
 	steps := l.lab.Lesson
 	usesKey := slices.ContainsFunc(steps, func(s format.LessonStep) bool { return s.AnsweredBy != "" })

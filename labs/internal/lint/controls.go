@@ -21,7 +21,7 @@ func (l *linter) controls(answers answerfile.File) {
 		case err != nil:
 			problem := answers.Problem(e.ID, "exercise %s has a number that a learner could not enter: %s", e.ID, err)
 			if len(given.WrongNumbers) == 0 {
-				problem.Severity = diag.Warning // released versions accept such a lab
+				problem.Severity = diag.Warning // such a lab must still load
 			}
 			l.found = append(l.found, problem)
 		case c != nil && len(c.Wrong) == 0 && l.folder.OfCatalogue:

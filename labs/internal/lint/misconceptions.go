@@ -12,7 +12,7 @@ import (
 )
 
 // misconceptions reports the wrong answers that have no sentence. Outside the catalogue, it only warns, and only of
-// questions that have some, because labs for released versions have none.
+// questions that have some, because misconceptions are optional.
 func (l *linter) misconceptions(answers answerfile.File) {
 	ours := l.folder.OfCatalogue
 	for i, e := range l.lab.Exercises {

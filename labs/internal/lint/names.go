@@ -26,7 +26,7 @@ func (l *linter) compile(at string, part any) {
 		switch {
 		case err == nil:
 			l.uses = append(l.uses, u)
-		case strings.HasSuffix(u.Path, ".during"): // released versions accept it
+		case strings.HasSuffix(u.Path, ".during"): // such a lab must still load
 			l.at(diag.Warning, u.Path, "%s", err)
 		default:
 			l.at(diag.Error, u.Path, "%s", err)

@@ -30,7 +30,7 @@ func (l *linter) solutions(answers answerfile.File) {
 		}
 		if key, err := l.edit(solved, e.ID+".solution", *given.Model); err != nil {
 			problem := answers.Problem(key, "%s", err)
-			problem.Severity = diag.Warning // released versions accept such a lab
+			problem.Severity = diag.Warning // such a lab must still load
 			l.found = append(l.found, problem)
 		}
 	}

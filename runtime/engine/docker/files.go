@@ -199,7 +199,7 @@ func stagingVolumes(s container.Summary) []string {
 	return nil
 }
 
-// isStaging reports whether a mount is a staging volume, or a file from one. Those of older versions have no prefix.
+// isStaging reports whether a mount is a staging volume, or a file from one. The volume's name may lack the prefix.
 func isStaging(m container.MountPoint) bool {
 	return m.Destination == stagingFolder || strings.HasPrefix(m.Name, stagingPrefix)
 }

@@ -101,7 +101,7 @@ func Of(lab *labs.Lab) ([]Case, error) {
 }
 
 // inVersion sets the version of the cases in a class's lab. Those that are graded like one of the catalogue get none,
-// because an older server grades only by the catalogue.
+// so that a server can grade them by the catalogue alone.
 func inVersion(own, catalogue []Case, version string) []Case {
 	for i, c := range own {
 		if !slices.ContainsFunc(catalogue, c.gradedLike) {

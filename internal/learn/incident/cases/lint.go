@@ -82,7 +82,7 @@ func (c Case) lint(lab *labs.Lab) error {
 	return nil
 }
 
-// essential matches the keys in which a wrong name is an error. Released versions accept one in other keys.
+// essential matches the keys in which a wrong name is an error. In other keys, it is only a warning.
 var essential = regexp.MustCompile(`(fault|decoy|inject)\[\d+]$|^(changes|proofs).*\.node$|\.(change|message)\.`)
 
 // lintNames returns the names that the lab of a case does not have.
