@@ -369,10 +369,10 @@ test("on a small phone, each guide has its whole diagram, a link to its pattern,
     assert.equal(cutOff, 0, `${name} has a diagram that is cut off`);
     assert.ok(await page.locator("#the-pattern-measured ~ p a[href*='patterns.html#']").first().isVisible(), name);
     const folded = page.locator("#the-pattern-measured ~ details").first();
-    const bars = folded.locator("img[src$='-bars.svg']").first();
-    assert.ok(await bars.isHidden(), `${name} gives its figures away`);
+    const picture = folded.locator("img[src*='patterns/']").first();
+    assert.ok(await picture.isHidden(), `${name} gives its figures away`);
     await folded.locator("summary").click();
-    await page.waitForFunction((image) => image.naturalWidth > 0, await bars.elementHandle());
+    await page.waitForFunction((image) => image.naturalWidth > 0, await picture.elementHandle());
   }
   await page.goto("labs/ch16-common-failures/retry-storm/guide.html");
   assert.ok(await page.locator("pre.diagram").count() > 0);

@@ -124,7 +124,8 @@ func TestWithoutAnEngineTheDashboardOffersARecording(t *testing.T) {
 	s.press("\r\r")
 	s.sees("▸ recording", `a fixed ring .* left`)
 	s.press("\x1b[B\r")
-	s.sees(`a fixed ring +▇+ \d{3} +0 % +the control`, `eject dead shards .* a trade-off`, `\+ auto_eject_hosts: true`)
+	s.sees(`a fixed ring +▇+ \d{3} of [\d,]+ +0 % +the control`, `eject dead shards .* a trade-off`,
+		`\+ auto_eject_hosts: true`)
 	s.press("f")
 	s.sees("needs a live lab")
 	s.press("q")

@@ -200,7 +200,8 @@ func TestSwitchesFollowTheLabAndAnEditorWindowIsNotAwaited(t *testing.T) {
 }
 
 func TestAFixBeatsACommentUnderTheSameDeadShard(t *testing.T) {
-	const control, cured = `a fixed ring +▇+ \d{3} +0 % +the control`, ` +(▏ |▇ )?\d\d? +▇+ \d+ % +a trade-off`
+	const control = `a fixed ring +▇+ \d{3} of [\d,]+ +0 % +the control`
+	const cured = ` +(▏ |▇ )?\d\d? of [\d,]+ +▇+ \d+ % +a trade-off`
 	u, dir := newUser(t, "fix"), t.TempDir()
 	editor := filepath.Join(dir, "editor")
 	u.env = []string{"VISUAL=sh " + editor}

@@ -55,7 +55,7 @@ func TestEnterLeadsThroughTwoVotesToTheResult(t *testing.T) {
 	r.shows("The fix", `- auto_eject_hosts: false\n \+ auto_eject_hosts: true`)
 	r.keys(enter)
 	r.wait(longestReplay)
-	r.shows(`a fixed ring +▇+ \d{3} +0 % +the control`, `eject dead shards .* a trade-off`, "Enter finish")
+	r.shows(`a fixed ring +▇+ \d{3} of [\d,]+ +0 % +the control`, `eject dead shards .* a trade-off`, "Enter finish")
 
 	t.Chdir(t.TempDir())
 	r.keys(enter, "w")

@@ -37,10 +37,10 @@ func TestOnlyASolutionThatHelpsGetsTheConclusion(t *testing.T) {
 	skipped.Problem = "skipped"
 
 	for want, trials := range map[string][]Trial{
-		`400 +the control *\n.* 2 +better, recorded *\n +your solution +0 +better *\n▶ Ejection`: {
+		`400 +the control *\n.* 2 +better, recorded *\n +your solution +0 of 1,000 +better *\n▶ Ejection`: {
 			control, measured(outage, Solution, 0),
 		},
-		`300 +the control, recorded *\n.*\n +your solution +0 +better`:   {measured(outage, Solution, 0)},
+		`300 +the control, recorded *\n.*\n +your solution +0 of 1,000 +better`:   {measured(outage, Solution, 0)},
 		`390 +no clear difference *\n▶ This single measurement has not`:  {control, measured(outage, Solution, 390)},
 		`your solution +no result: skipped *\n▶ This measurement has no`: {control, skipped},
 		`your solution +measuring *\n▶ Your solution is being`:           {control, {Design: Solution}},
@@ -64,7 +64,8 @@ func TestATableWithoutARecordingInventsNoRow(t *testing.T) {
 	assert.Nil(t, c.Card(time.Time{}))
 
 	c.Measured = []Trial{measured(outage, Solution, 0)}
-	assert.Regexp(t, `a fixed ring +not measured *\n +your solution +0 *\n▶ The control has not`, cardText(c, 80))
+	assert.Regexp(t, `a fixed ring +not measured *\n +your solution +0 of 1,000 *\n▶ The control has not`,
+		cardText(c, 80))
 }
 
 func TestATimeIsNeverComparedWithOneFromAnotherMachine(t *testing.T) {
@@ -97,9 +98,9 @@ func TestOnlyAControlFromTheSameMachineMakesResponsesLate(t *testing.T) {
 	fast, slow := taking("a fixed ring", 300, 0.002), taking(Solution, 0, 0.9)
 
 	c := Comparison{Recorded: Table{outage, []Trial{fast}}, Subject: Solution, Measured: []Trial{slow}}
-	assert.Regexp(t, `the control, recorded *\n +your solution +0 +better *$`, cardText(c, 120))
+	assert.Regexp(t, `the control, recorded *\n +your solution +0 of 1,000 +better *$`, cardText(c, 120))
 	assert.Positive(t, fast.Service.Users[0].P99, "the recording is shared")
 
 	c.Measured = []Trial{fast, slow}
-	assert.Regexp(t, `your solution +0 +a trade-off: responses take 900ms`, cardText(c, 120))
+	assert.Regexp(t, `your solution +0 of 1,000 +a trade-off: responses take 900ms`, cardText(c, 120))
 }

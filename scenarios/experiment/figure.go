@@ -67,9 +67,12 @@ func Text(e format.Experiment, value float64) string { return numfmt.WithUnit(va
 // atLeast stands before a figure that was still growing.
 const atLeast = "at least "
 
-// Text returns the value of a result for an experiment's figure, as a row shows it.
+// Text returns the value of a result for an experiment's figure, as a row shows it. A count has its total.
 func (r Result) Text(e format.Experiment) string {
 	text := Text(e, r.Value)
+	if total := r.total(e); total > 0 {
+		text = ofTotal(r.Value, total)
+	}
 	if r.AtLeast {
 		text = atLeast + text
 	}
@@ -87,19 +90,19 @@ func Figures(e format.Experiment, control, t Trial) string {
 
 	text := describe(e, Title(e), control.Result, t.Result)
 	if e.Price != nil && control.hasPrice() && t.hasPrice() {
-		text += "; " + describe(PriceOf(e), e.Price.Figure, *control.Price, *t.Price)
+		text += "; " + describe(PriceOf(e), Name(e.Price.Figure), *control.Price, *t.Price)
 	}
 	return text
 }
 
 // Title returns the name of the figure, with the time that it covers.
 func Title(e format.Experiment) string {
-	window := numfmt.Duration(Window(e))
+	name, window := Name(e.Figure), numfmt.Duration(Window(e))
 	switch {
 	case e.Command != nil:
-		return e.Figure
+		return name
 	case subjectOf(e).Final:
-		return e.Figure + " after " + window
+		return name + " after " + window
 	}
-	return e.Figure + " in " + window
+	return name + " in " + window
 }

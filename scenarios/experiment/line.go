@@ -27,9 +27,9 @@ func Heading(e format.Experiment, recorded bool) string {
 // PriceHeading names the column of a price. A figure of which less is worse is no price itself, but what it is paid in.
 func PriceHeading(p format.Price) string {
 	if p.Better == "higher" {
-		return p.Figure + " (higher is better)"
+		return Name(p.Figure) + " (higher is better)"
 	}
-	return "price: " + p.Figure
+	return "price: " + Name(p.Figure)
 }
 
 // UnmeasuredPrice returns the sentence that stands for the column of a price that is only said in words, or "".
@@ -82,7 +82,7 @@ func (row Row) drawn(e format.Experiment, isControl bool, now time.Time) card.Ro
 	}
 
 	if trial.Valid() {
-		line.Value, line.Text = trial.Value, trial.Text(e)
+		line.Value, line.Whole, line.Text = trial.Value, trial.Whole(e), trial.Text(e)
 	}
 	if line.Price != nil && trial.Valid() {
 		row.drawPrice(PriceOf(e), &line)
@@ -125,7 +125,7 @@ func (row Row) drawPrice(price format.Experiment, line *card.Row) {
 	p := line.Price
 	p.Text, p.Ink, p.GainInk = "?", line.Ink, line.Ink
 	if row.Trial.hasPrice() {
-		p.Value, p.Text = row.Trial.Price.Value, row.Trial.Price.Text(price)
+		p.Value, p.Whole, p.Text = row.Trial.Price.Value, row.Trial.Price.Whole(price), row.Trial.Price.Text(price)
 	}
 
 	if v := row.Verdict; v.Outcome == TradeOff {

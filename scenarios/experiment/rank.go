@@ -68,7 +68,7 @@ func contend(e format.Experiment, control, t, rival Trial) contender {
 }
 
 func bothValues(e format.Experiment, name string, own, other Result) string {
-	return joined(name, own.Text(e)+" against "+other.Text(e))
+	return joined(Name(name), own.Text(e)+" against "+other.Text(e))
 }
 
 // defeatBy returns why a contender loses to its rival, or "" if it does not.

@@ -145,8 +145,8 @@ func TestATableShowsThePriceBesideTheGain(t *testing.T) {
 	assert.Equal(t, `
               failed requests in 6s  price: empty reads
 a fixed ring       ▇▇▇▇▇▇▇▇▇▇▇▇ 328  0 %                 the control
-eject dead shards  ▏ 2               ▇▇▇▇▇▇▇▇▇▇▇▇ 19 %   a trade-off
-timeout: 50        ▏ 3               ▇ 2.0 %             a trade-off:
+eject dead shards  ▏ 2               ▇▇ 19 %             a trade-off
+timeout: 50        ▏ 3               ▏ 2.0 %             a trade-off:
                                                    beats "eject dead shards"`, "\n"+shown(table, 76))
 	assert.Equal(t, "Fine for a cache.", table.Rows()[1].Worth)
 }

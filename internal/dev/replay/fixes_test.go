@@ -74,7 +74,8 @@ func TestTheCardOfAFixShowsWhatTheFixIsAbout(t *testing.T) {
 		{"caching-layer", "grace",
 			`over 100ms.*add a cache +▇+ \d+ %.*serve stale pages +0 % +▇+ 2s +a trade-off`},
 		{"kafka-pubsub", "three-copies",
-			`failed clicks.*one replica of clicks +▇+ \d+.*replicate the clicks +▇+ \d+ +▇+ [\d.]+s +a trade-off`},
+			`failed clicks.*one replica of clicks +▇+ \d+ of .*` +
+				`replicate the clicks +▇+ \d+ of \S+ +▇+ [\d.]+s +a trade-off`},
 		{"hot-shard", "cool-it", `split the shard +▇+ [\d.]+s +no clear difference.*One more machine`},
 		{"rate-limiting", "Without a limit", `polite requests over 250ms.*no limit +▇+ 100 %.*token bucket +0 %`},
 		{"etcd-cluster", "faster", `timeout of 3 s: [3-6]\d{3} ms.*timeout of 1 s: (\d{3}|[12]\d{3}) ms`},

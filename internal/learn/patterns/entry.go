@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 
 	"github.com/ddsctl/ddsctl/internal/learn/patterns/sketch"
-	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 )
@@ -33,29 +31,56 @@ func (p *page) entry(ctx context.Context, name string, declared *evidence) (*ent
 		return nil, err
 	}
 
-	e, control, design := q.experiment, q.control.trial, q.design.trial
-	if declared.Price != "" && e.PriceInWords != "" {
-		return nil, fmt.Errorf("%s has its price in words already: remove that of %s", q.lab.Slug, name)
-	}
 	c := sketch.Comparison{
-		Subject: declared.Subject, Experiment: e.Label, Condition: cmp.Or(declared.Condition, e.Condition),
-		Gain:  measure(e, titleOf(e), control.Result, design.Result),
-		Price: sketch.Measure{Unmeasured: cmp.Or(e.PriceInWords, declared.Price)},
+		Subject: declared.Subject, Experiment: q.experiment.Label,
+		Condition: cmp.Or(declared.Condition, q.experiment.Condition),
 	}
-	if c.Price.Unmeasured == "" {
-		if err := q.checkPrice(); err != nil {
-			return nil, err
-		}
-		c.Price = measure(experiment.PriceOf(e), e.Price.Figure, *control.Price, *design.Price)
+	if c.Gain, c.Price, err = q.measures(declared); err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 
-	if c.Without, err = p.system(ctx, labVariant{q.lab.Slug, q.control.Variant}, declared.Without); err != nil {
+	without, with := labVariant{q.lab.Slug, q.control.Variant}, labVariant{q.lab.Slug, q.design.Variant}
+	if c.Without, err = p.diagram(ctx, without, declared.Axis, declared.Without); err != nil {
 		return nil, err
 	}
-	if c.With, err = p.system(ctx, labVariant{q.lab.Slug, q.design.Variant}, declared.With); err != nil {
+	if c.With, err = p.diagram(ctx, with, declared.Axis, declared.With); err != nil {
 		return nil, err
 	}
 	return &entry{quotation: q, page: p, declared: declared, name: name, comparison: c}, nil
+}
+
+// measures returns what the bars show. Both are zero if there are no bars.
+func (q *quotation) measures(declared *evidence) (gain, price sketch.Measure, err error) {
+	e, control, design := q.experiment, q.control.trial, q.design.trial
+	if declared.Price != "" && e.PriceInWords != "" {
+		return gain, price, fmt.Errorf("%s has its price in words already: remove this one", q.lab.Slug)
+	}
+	inWords := sketch.Measure{Unmeasured: cmp.Or(e.PriceInWords, declared.Price)}
+	second := func() sketch.Measure {
+		return measure(experiment.PriceOf(e), experiment.Name(e.Price.Figure), *control.Price, *design.Price)
+	}
+
+	switch declared.Gain {
+	case byDefinition:
+		return gain, price, nil
+	case inSecondFigure:
+		if err := q.checkSaving(); err != nil {
+			return gain, price, err
+		}
+		return second(), inWords, nil
+	case "":
+	default:
+		return gain, price, fmt.Errorf("gain is %q: write %q or %q", declared.Gain, inSecondFigure, byDefinition)
+	}
+
+	gain = measure(e, titleOf(e), control.Result, design.Result)
+	if inWords.Unmeasured != "" {
+		return gain, inWords, nil
+	}
+	if err := q.checkPrice(); err != nil {
+		return gain, price, err
+	}
+	return gain, second(), nil
 }
 
 // titleOf returns the name of an experiment's figure. Only a count depends on the time that it covers.
@@ -67,18 +92,15 @@ func titleOf(e format.Experiment) string {
 }
 
 func measure(figure format.Experiment, title string, without, with experiment.Result) sketch.Measure {
-	m := sketch.Measure{
-		Title: title, HigherIsBetter: figure.Better == "higher",
-		Without: sketch.Value{Number: without.Value, Text: without.Text(figure)},
-		With:    sketch.Value{Number: with.Value, Text: with.Text(figure)},
+	value := func(r experiment.Result) sketch.Value {
+		return sketch.Value{Number: r.Value, Whole: r.Whole(figure), Text: r.Text(figure)}
 	}
-	if experiment.UnitOf(figure) == "%" {
-		m.Whole = 1
+	return sketch.Measure{
+		Title: title, HigherIsBetter: figure.Better == "higher", Without: value(without), With: value(with),
 	}
-	return m
 }
 
-// Pictures returns the diagram and the bars in Markdown.
+// Pictures returns the diagram and any bars in Markdown.
 func (e *entry) Pictures() (string, error) {
 	c := e.comparison
 	if e.page.medium == inTerminal {
@@ -90,6 +112,9 @@ func (e *entry) Pictures() (string, error) {
 		return "", fmt.Errorf("draw %s: %w", e.name, err)
 	}
 	diagram := e.page.image(e.name, c.DescribeSystems(), systems)
+	if !c.HasBars() {
+		return diagram, nil
+	}
 	return diagram + "\n" + e.page.image(e.name+"-bars", c.DescribeBars(), bars), nil
 }
 
@@ -109,59 +134,4 @@ func (p *page) image(name, description, svg string) string {
 	path := picturesFolder + "/" + name + ".svg"
 	p.pictures[path] = svg
 	return fmt.Sprintf("![%s](%s%s)", description, p.medium.toDocs(), path)
-}
-
-// system reads a diagram, and fails unless the lab runs each of its parts. A part that stands for several containers
-// gets their number.
-func (p *page) system(ctx context.Context, of labVariant, diagram string) (sketch.System, error) {
-	lab, err := p.open(ctx, of.slug, of.variant)
-	if err != nil {
-		return nil, err
-	}
-	system, err := sketch.Parse(diagram)
-	if err != nil {
-		return nil, err
-	}
-
-	for _, column := range system {
-		for i, part := range column {
-			switch n := countOf(lab, part.Name); {
-			case n == 0:
-				return nil, fmt.Errorf("%s with the variant %q has no part %s", of.slug, of.variant, part.Name)
-			case n > 1:
-				column[i].Name = fmt.Sprintf("%s ×%d", part.Name, n)
-			}
-		}
-	}
-	return system, nil
-}
-
-// allClients stands for the traffic of any lab.
-const allClients = "users"
-
-// nodeNumber matches the end of a name such as leaf-3.
-var nodeNumber = regexp.MustCompile(`-\d+$`)
-
-// countOf returns the number of a lab's nodes that have a name, with or without their number. A workload counts as one.
-func countOf(lab *labs.Lab, name string) (count int) {
-	for service, config := range lab.Project.Services {
-		for i := range config.GetScale() {
-			node := service
-			if config.GetScale() > 1 {
-				node = fmt.Sprintf("%s-%d", service, i+1)
-			}
-			if node == name || nodeNumber.ReplaceAllString(node, "") == name {
-				count++
-			}
-		}
-	}
-
-	isClient := name == allClients
-	for _, w := range lab.Workloads() {
-		isClient = isClient || w.Name == name
-	}
-	if count == 0 && isClient {
-		return 1
-	}
-	return count
 }

@@ -29,7 +29,18 @@ type evidence struct {
 	Price   string   `yaml:"price"`
 
 	Condition string `yaml:"condition"`
+	Axis      string `yaml:"axis"`
+	Gain      gain   `yaml:"gain"`
 }
+
+// gain says which figure of an experiment shows what a pattern gains. The default is the first one.
+type gain string
+
+const (
+	inSecondFigure gain = "second figure"
+	// byDefinition means that the control merely lacks the feature, so that bars would show nothing.
+	byDefinition gain = "by definition"
+)
 
 // evidenceByName contains evidence by the name of its pictures.
 type evidenceByName map[string]*evidence

@@ -6,7 +6,10 @@
 #   claim          two designs of a recorded experiment, and the verdict for which the prose was written
 #   subject        the one thing that the control lacks.
 #   without, with  the parts of each design that matter, as sketch.Parse reads them. Each is a node or a workload of the lab
-#   price          the price in words, if the experiment has a second figure, but that does not show one
+#   axis           draws without and with as lanes along this axis instead, as sketch.ParseLanes reads them
+#   gain           "by definition" if the control merely lacks the feature: the entry then has no bars
+#                  "second figure" if the designs differ in the figure that the lab's table shows as the price
+#   price          the price in words, if the experiment has a second figure, but that does not show the real price
 #   condition      replaces the experiment's condition, if the pictures need another one to be understood
 
 retry-budget:
@@ -30,15 +33,22 @@ backoff:
   name: Backoff and jitter
   claim: {lab: thundering-herd, experiment: freeze, control: "shed load", design: "shed load and back off", verdict: a trade-off}
   subject: backoff and jitter
-  without: "users > !browsers (retry at once) > web (sheds load)"
-  with: "users > +browsers (pause at random) > web (sheds load)"
+  axis: time
+  without: |
+    server: !0-13 (down), 13-24 (up)
+    client A: !0, !1, !2, !4-24 (has given up)
+    client B: !0, !1, !2, !4-24 (has given up)
+  with: |
+    server: !0-13 (down), 13-24 (up)
+    client A: !0, +1-5 (wait), !5, +6-15 (longer), 15
+    client B: !0, +1-8 (wait), !8, +9-21 (longer), 21
 
 circuit-breaker:
   name: Circuit breaker
   claim: {lab: circuit-breaker, experiment: slow-payments, control: "no breaker", design: "add a circuit breaker", verdict: a trade-off}
   subject: a circuit breaker
-  without: "users > !shop (blocked) > ambassador (waits) > !payments (slow)"
-  with: "users > shop (free) > +ambassador (fails fast) > !~payments (slow)"
+  without: "users > {!shop (blocked) > ambassador (waits)} > !payments (slow)"
+  with: "users > {shop (free) > +ambassador (fails fast)} > !~payments (slow)"
 
 bulkhead:
   name: Bulkhead
@@ -66,8 +76,15 @@ lease:
   tested: obeying the lease
   claim: {lab: etcd-leases, experiment: split-brain, control: "no clock", design: "watch the clock", verdict: a trade-off}
   subject: an owner that watches its lease
-  without: "!contender-1 (cut off but goes on), contender-2 (new owner) > !vault (has two owners)"
-  with: "+~contender-1 (cut off and stops), contender-2 (new owner) > vault (has one owner)"
+  axis: time
+  without: |
+    etcd: 0-12 (lease of A), 12-24 (lease of B)
+    owner A: 0-12 (gets cut off), !12-24 (still works)
+    owner B: ~0-12 (waits), 12-24 (works)
+  with: |
+    etcd: 0-12 (lease of A), 12-24 (lease of B)
+    owner A: 0-10 (gets cut off), +10-24 (stops by its clock)
+    owner B: ~0-12 (waits), 12-24 (works)
 
 fencing:
   name: Fencing tokens
@@ -106,8 +123,9 @@ replicated-service:
   also: [replicated-service, session-tracking]
   claim: {lab: replicated-shards, experiment: dead-machine, control: "one machine per shard", design: "replicate the shards", verdict: better}
   subject: a second replica
-  without: "users > root > !shard-b (dead)"
-  with: "users > root (balances) > !~shard-b-1 (dead), +shard-b-2 (takes over)"
+  condition: This service gets about a third of the requests. The others go to services that stay up.
+  without: "users > root as balancer > !shard-b as server (dead)"
+  with: "users > root as balancer > !~shard-b-1 as replica-1 (dead), +shard-b-2 as replica-2 (takes over)"
 
 readiness-probe:
   name: Readiness probe
@@ -116,15 +134,17 @@ readiness-probe:
   subject: a readiness probe
   without: "users > balancer > dictionary-1, !dictionary-2 (loading), dictionary-3"
   with: "users > +balancer (probes) > dictionary-1, !~dictionary-2 (loading), dictionary-3"
+  price: Each replica has to answer probes all the time, even without users.
 
 cache:
   name: Cache
   also: [ssl-termination]
   claim: {lab: caching-layer, experiment: slow-page, control: "no cache", design: "add a cache", verdict: a trade-off}
   subject: a cache
-  condition: All visitors want one slow page. Its age is rounded down to whole seconds.
+  condition: All visitors want one slow page.
   without: "users > cache (switched off) > !front (makes each page)"
   with: "users > +cache (keeps a copy) > front (gets the misses)"
+  price: A page can be out of date for as long as its copy lives.
 
 sharding:
   name: Sharding
@@ -139,8 +159,13 @@ consistent-hashing:
   also: [session-tracking]
   claim: {lab: sharding-proxy, experiment: resharding, control: "modulo hashing", design: "use consistent hashing", verdict: better}
   subject: consistent hashing
-  without: "proxy (hash modulo N) > !shard-1 (loses most keys), !shard-2 (loses most keys), !shard-3 (loses most keys), shard-4 (new)"
-  with: "+proxy (hash ring) > shard-1 (keeps most keys), shard-2 (keeps most keys), shard-3 (keeps most keys), shard-4 (new)"
+  axis: hash of the key
+  without: |
+    before: 0-2 (A), 2-4 (B), 4-6 (C), 6-8 (A), 8-10 (B), 10-12 (C), 12-14 (A), 14-16 (B), 16-18 (C), 18-20 (A), 20-22 (B), 22-24 (C)
+    D joins: 0-2 (A), 2-4 (B), 4-6 (C), !6-8 (D), !8-10 (A), !10-12 (B), !12-14 (C), !14-16 (D), !16-18 (A), !18-20 (B), !20-22 (C), !22-24 (D)
+  with: |
+    ring: 0-8 (A), 8-16 (B), 16-24 (C)
+    D joins: 0-6 (A), +6-8 (D), 8-14 (B), +14-16 (D), 16-22 (C), +22-24 (D)
   price: To spread the keys evenly, a ring needs many points for each shard.
 
 replicated-shards:
@@ -148,8 +173,8 @@ replicated-shards:
   also: [replicated-shards]
   claim: {lab: sharded-doc-search, experiment: dead-leaf, control: "one leaf per shard", design: "replicate each shard", verdict: better}
   subject: replicated shards
-  without: "!root (lacks a part) > leaf-1 (one shard), leaf-2 (one shard), !~leaf-3 (dead), leaf-4 (one shard)"
-  with: "root (fails over) > +leaf-1 (two shards), +leaf-2 (two shards), !~leaf-3 (dead), +leaf-4 (two shards)"
+  without: "!root (lacks C) > leaf-1 (shard A), leaf-2 (shard B), !~leaf-3 (dead with C), leaf-4 (shard D)"
+  with: "root (fails over) > +leaf-1 (A and a copy of D), +leaf-2 (B and a copy of A), !~leaf-3 (dead with C and B), +leaf-4 (D and a copy of C)"
 
 scatter-gather:
   name: Scatter/gather
@@ -164,8 +189,14 @@ hedging:
   also: [doc-search]
   claim: {lab: leaf-count, experiment: tail, control: "no hedging", design: "hedge late requests", verdict: a trade-off}
   subject: hedged requests
-  without: "users > root (waits for all) > !leaf (a few are slow)"
-  with: "users > +root (repeats if late) > !leaf (a few are slow)"
+  axis: time
+  without: |
+    root: !0-22 (waits), 22
+    leaf: !0-22 (slow this time)
+  with: |
+    root: 0-16 (waits), 16
+    leaf: !0-22 (slow this time)
+    replica: +6-16 (second request)
 
 events:
   name: Event-driven functions
@@ -180,6 +211,7 @@ decorator:
   name: Decorator function
   claim: {lab: faas-decorator, experiment: incomplete-orders, control: "straight to the API", design: "add the decorator", verdict: a trade-off}
   subject: a decorator
+  gain: by definition
   without: "shoppers (omit a field) > !api (rejects them)"
   with: "shoppers (omit a field) > +functions (fill it in) > api (accepts)"
 
@@ -189,6 +221,7 @@ retrieval:
   also: [model-serving]
   claim: {lab: retrieval, experiment: new-facts, control: "read the library once", design: "keep the index fresh", verdict: better}
   subject: updates of the index
+  gain: by definition
   without: "answers > !index (stale) > ~library (new facts)"
   with: "answers > +index (polls) > library (new facts)"
 
@@ -197,8 +230,9 @@ sidecar:
   also: [https-sidecar, topz, git-paas]
   claim: {lab: config-sidecar, experiment: changes, control: "no sidecar", design: "add the sidecar", verdict: better}
   subject: a sidecar
-  without: "~etcd (new settings) > !app (old settings)"
-  with: "etcd (new settings) > +config-manager (updates the file) > app (reloads)"
+  gain: by definition
+  without: "~etcd (settings) > {!app (old settings)}"
+  with: "etcd (settings) > {+config-manager as sidecar (writes a file) > app (reloads it)}"
 
 ambassador:
   name: Ambassador
@@ -206,16 +240,18 @@ ambassador:
   also: [sharded-redis]
   claim: {lab: service-broker, experiment: move, control: "a fixed address", design: "connect via the broker", verdict: better}
   subject: an ambassador
-  without: "shop (fixed address) > !mysql-1 (shut down), ~mysql-2 (new server)"
-  with: "shop > +broker (looks it up) > !~mysql-1 (shut down), mysql-2 (new server)"
+  gain: by definition
+  without: "{shop (fixed address)} > !mysql-1 (shut down), ~mysql-2 (new server)"
+  with: "{shop > +broker as ambassador (looks it up)} > !~mysql-1 (shut down), mysql-2 (new server)"
 
 adapter:
   name: Adapter
   also: [prometheus-adapter, mysql-health]
   claim: {lab: log-normalizer, experiment: search, control: "collect raw lines", design: "normalize the lines", verdict: better}
   subject: an adapter
-  without: "redis (own format), app (own format) > normalizer (only copies) > !store (two formats)"
-  with: "redis (own format), app (own format) > +normalizer (translates) > store (one format)"
+  gain: by definition
+  without: "{redis (own format)} > !store (many formats)"
+  with: "{redis (own format) > +normalizer as adapter (translates)} > store (one format)"
 
 work-queue:
   name: Work queue
@@ -228,16 +264,23 @@ work-queue:
 
 autoscaling:
   name: Autoscaling
-  claim: {lab: queue-autoscaling, experiment: burst, control: "always two slots", design: "scale by Little's law", verdict: a trade-off}
+  claim: {lab: queue-autoscaling, experiment: burst, control: "always twelve slots", design: "scale by Little's law", verdict: cheaper}
   subject: autoscaling
-  condition: The control keeps a small pool. A large fixed one would keep up too, but stand idle.
-  without: "source (burst) > !queue (grows) > worker (fixed slots)"
-  with: "source (burst) > queue (drains) > +worker (gets more slots)"
+  condition: The control is a fixed pool that is large enough. Both designs have caught up at the end.
+  gain: second figure
+  axis: time
+  without: |
+    orders: 0-7 (few), 7-17 (burst), 17-24 (few)
+    slots: !0-7 (most idle), 7-17 (many), !17-24 (most idle)
+  with: |
+    orders: 0-7 (few), 7-17 (burst), 17-24 (few)
+    slots: +0-7 (few), !7-11 (lag), +11-19 (many), +19-24 (few)
+  price: The scaler lags behind the load, so orders wait when a burst begins.
 
 pipeline:
   name: Event-driven pipeline
   also: [kafka-pubsub, signup-flow]
-  claim: {lab: event-patterns, experiment: decoupling, control: "call the next stage", design: "connect with topics", verdict: a trade-off}
+  claim: {lab: event-patterns, experiment: decoupling, control: "call the next stage", design: "connect with topics", verdict: better}
   subject: topics between the stages
   without: "!copier (rejects visits) > filter (call fails) > !splitter (dead)"
   with: "filter (goes on) > +kafka (keeps the events) > !~splitter (dead)"
@@ -257,30 +300,47 @@ mapreduce:
   also: [reduce-sum, reduce-histogram]
   claim: {lab: reduce-count, experiment: more-workers, control: "one worker", design: "three workers", verdict: better}
   subject: parallel workers
-  without: "queue (parts of a text) > worker (counts and merges)"
-  with: "queue (parts of a text) > +worker-1 (counts and merges), +worker-2 (counts and merges), +worker-3 (counts and merges)"
+  axis: time
+  without: |
+    worker: 0-6 (map), 6-12 (map), 12-18 (map), 18-24 (reduce)
+  with: |
+    worker A: +0-6 (map), +6-12 (reduce)
+    worker B: +0-6 (map)
+    worker C: +0-6 (map)
 
 canary:
   name: Canary release
   also: [version-skew]
   claim: {lab: ten-percent-experiment, experiment: bad-release, control: "v2 for everyone", design: "send only 10 % to v2", verdict: a trade-off}
   subject: a canary
-  condition: The new version has a bug. The fewer requests test it, the later the bug shows.
+  condition: The new version has a bug, which fails one request in five.
   without: "users > nginx > ~web-v1 (no requests), !web-v2 (all requests)"
   with: "users > +nginx (splits) > web-v1 (most requests), !web-v2 (a few requests)"
+  price: The fewer requests test the new version, the later a bug shows.
 
 burn-rate:
   name: Burn-rate alert
-  claim: {lab: alerting, experiment: blip, control: "a threshold of 10 %", design: "alert on the burn rate", verdict: a trade-off}
+  tested: a fast burn
+  claim: {lab: alerting, experiment: blip, control: "a threshold for 20 s", design: "alert on the burn rate", verdict: cheaper}
   subject: a burn-rate rule
-  without: "proxy (brief errors) > prometheus (threshold) > !pager (rings)"
-  with: "proxy (brief errors) > +prometheus (burn rate) > ~pager (stays quiet)"
+  condition: Both rules ignore a blip. The control waits for a fixed time, which we did not tune.
+  gain: second figure
+  axis: time
+  without: |
+    errors: !0-4 (blip), !8-24 (outage)
+    rule: 0-4 (wait), 8-20 (fixed wait)
+    pager: 20-24 (rings)
+  with: |
+    errors: !0-4 (blip), !8-24 (outage)
+    budget: +0-4 (dips), +8-15 (burns)
+    pager: 15-24 (rings)
+  price: Someone has to agree on an error budget, and choose the windows of the rule.
 
 tracing:
   name: Distributed tracing
   tested: tail sampling
-  claim: {lab: tracing, experiment: slow-requests, control: "no tracing", design: "use tail sampling", verdict: a trade-off}
-  subject: tracing and tail sampling
-  condition: Slow requests are rare. The collector gets every span, and keeps the slow traces.
-  without: "gateway, orders, stock > ~collector (gets nothing) > jaeger (empty)"
-  with: "+gateway, +orders, +stock > +collector (keeps slow traces) > jaeger"
+  claim: {lab: tracing, experiment: slow-requests, control: "use head sampling", design: "use tail sampling", verdict: a trade-off}
+  subject: tail sampling
+  condition: Slow requests are rare. The control uses head sampling, which picks a few requests in advance.
+  without: "gateway (few spans), stock (few spans) > collector (keeps all) > !jaeger (no slow ones)"
+  with: "+gateway (all spans), +stock (all spans) > +collector (keeps slow) > jaeger (slow traces)"

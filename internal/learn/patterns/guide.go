@@ -77,6 +77,7 @@ func (g guides) links(slug string) string {
 // pictures returns the paragraphs that show what was measured in a lab.
 func (g guides) pictures(ctx context.Context, slug string) (paragraphs []string, err error) {
 	var experiments []string
+	invitation := "To compare the designs yourself, run "
 	for _, declared := range []evidenceByName{g.entries, g.own} {
 		for _, name := range declared.names() {
 			if declared[name].Claim.Lab != slug {
@@ -92,6 +93,9 @@ func (g guides) pictures(ctx context.Context, slug string) (paragraphs []string,
 				return nil, err
 			}
 			paragraphs = append(paragraphs, pictures)
+			if e.comparison.HasBars() {
+				invitation = "These figures come from one recorded run. To repeat it, run "
+			}
 			experiments = append(experiments, fmt.Sprintf("`ddsctl experiment %s %s`", slug, e.experiment.Name))
 		}
 	}
@@ -100,5 +104,5 @@ func (g guides) pictures(ctx context.Context, slug string) (paragraphs []string,
 	}
 
 	commands := strings.Join(slices.Compact(experiments), " or ")
-	return append(paragraphs, "These figures come from one recorded run. To repeat it, run "+commands+"."), nil
+	return append(paragraphs, invitation+commands+"."), nil
 }

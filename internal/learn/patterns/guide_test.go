@@ -2,6 +2,7 @@ package patterns
 
 import (
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -43,7 +44,8 @@ func TestEachGuideShowsItsOwnFiguresAndLinksToTheEntriesThatListIt(t *testing.T)
 	heading := regexp.MustCompile(`^.*`)
 	for _, lab := range catalogue(t) {
 		guide := read(t, guideFile(lab))
-		assert.Regexp(t, `\n!\[Without .+\.svg\)\n!\[Gain .+-bars\.svg\)\n`, guide, lab.Slug)
+		assert.Regexp(t, `(?s)\n!\[Without [^\n]+\.svg\)\n`+
+			`(!\[Gain [^\n]+-bars\.svg\)\n.*These figures come from|.*To compare the designs yourself)`, guide, lab.Slug)
 		assert.Contains(t, guide, "`ddsctl experiment "+lab.Slug+" ")
 
 		listed := regexp.MustCompile(`\*\*Labs?:\*\* .*\[` + lab.Slug + `\]`)
@@ -56,16 +58,24 @@ func TestEachGuideShowsItsOwnFiguresAndLinksToTheEntriesThatListIt(t *testing.T)
 
 func TestATerminalDescribesThePicturesButNotBeforeTheQuestionsOrInALesson(t *testing.T) {
 	const figures = "Gain ("
+	diagram := regexp.MustCompile(`Without [^:\n]+: .+\. With [^:\n]+: `)
 	for _, entry := range catalogue(t) {
 		lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
 		require.NoError(t, err)
 
 		guide := lab.Guide()
 		assert.NotRegexp(t, `!\[|\.svg|<!--|patterns\.md`, guide, lab.Slug)
-		assert.Regexp(t, guidetext.ThePattern+`(?s).*\n`+regexp.QuoteMeta(figures), guide, lab.Slug)
+		assert.Regexp(t, guidetext.ThePattern+`(?s:.*)\n`+diagram.String(), guide, lab.Slug)
+		hasBars := strings.Contains(read(t, guideFile(entry)), figures)
+		assert.Equal(t, hasBars, strings.Contains(guide, figures), lab.Slug)
 
-		assert.NotContains(t, lesson.WithoutAnswers(guide, ""), figures, lab.Slug)
-		assert.NotContains(t, lesson.Outline(lesson.Of(guide, lab.Format)), figures, lab.Slug)
-		assert.NotContains(t, lesson.Outline(lesson.Steps(guide, nil)), figures, lab.Slug)
+		for _, text := range []string{
+			lesson.WithoutAnswers(guide, ""),
+			lesson.Outline(lesson.Of(guide, lab.Format)),
+			lesson.Outline(lesson.Steps(guide, nil)),
+		} {
+			assert.NotContains(t, text, figures, lab.Slug)
+			assert.NotRegexp(t, diagram, text, lab.Slug)
+		}
 	}
 }

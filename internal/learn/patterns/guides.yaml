@@ -4,38 +4,42 @@
 https-sidecar:
   claim: {lab: https-sidecar, experiment: distant-visitors, control: "no sidecar", design: "add the sidecar", verdict: a trade-off}
   subject: a TLS sidecar
-  without: "visitors (want HTTPS) > !legacy (only has HTTP)"
-  with: "visitors (want HTTPS) > +nginx (ends TLS) > legacy (unchanged)"
+  gain: by definition
+  without: "visitors (want HTTPS) > {!legacy (only has HTTP)}"
+  with: "visitors (want HTTPS) > {+nginx (ends TLS) > legacy (unchanged)}"
 
 git-paas:
   claim: {lab: git-paas, experiment: push, control: "no sidecar", design: "add the sidecar", verdict: a trade-off}
   subject: a sidecar that deploys
-  without: "~git (new version) > !web (old version)"
-  with: "git (new version) > +git-sync (deploys it) > web (new version)"
+  gain: by definition
+  without: "~git (new version) > {!web (old version)}"
+  with: "git (new version) > {+git-sync (deploys it) > web (new version)}"
 
 topz:
   claim: {lab: topz, experiment: introspection, control: "no sidecar", design: "add topz as a sidecar", verdict: better}
   subject: the topz sidecar
-  without: "~users (have no tool) > app, worker-a, worker-b"
-  with: "users > +topz (lists processes) > app, worker-a, worker-b"
+  gain: by definition
+  without: "~users (have no tool) > {app, worker-a, worker-b}"
+  with: "users > {+topz (lists processes) > app, worker-a, worker-b}"
 
 sharded-redis:
   claim: {lab: sharded-redis, experiment: lose-redis-2, control: "a fixed ring", design: "eject dead shards", verdict: a trade-off}
   subject: ejection of dead shards
-  without: "shop > twemproxy (fixed ring) > redis-1, !redis-2 (dead), redis-3"
-  with: "shop > +twemproxy (ejects it) > redis-1, !~redis-2 (dead), redis-3"
+  without: "{shop > twemproxy (fixed ring)} > redis-1, !redis-2 (dead), redis-3"
+  with: "{shop > +twemproxy (ejects it)} > redis-1, !~redis-2 (dead), redis-3"
 
 mysql-health:
   claim: {lab: mysql-health, experiment: locked-table, control: "a shallow check", design: "use a deep check", verdict: a trade-off}
   subject: a deep health check
-  without: "!health (uses no table and passes) > !mysql (locked table)"
-  with: "+health (places an order and fails) > !mysql (locked table)"
+  without: "{!health (uses no table and passes) > !mysql (locked table)}"
+  with: "{+health (places an order and fails) > !mysql (locked table)}"
 
 prometheus-adapter:
   claim: {lab: prometheus-adapter, experiment: frozen-redis, control: "no adapter", design: "add the exporter", verdict: a trade-off}
   subject: an exporter
-  without: "prometheus (has no metrics) > !~redis (frozen)"
-  with: "prometheus (alerts) > +exporter (translates) > !redis (frozen)"
+  gain: by definition
+  without: "prometheus (has no metrics) > {!~redis (frozen)}"
+  with: "prometheus (alerts) > {+exporter (translates) > !redis (frozen)}"
 
 session-tracking:
   claim: {lab: session-tracking, experiment: dead-replica, control: "modulo hashing", design: "use consistent hashing", verdict: better}

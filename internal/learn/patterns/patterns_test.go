@@ -95,20 +95,49 @@ func entries(t *testing.T) []string {
 }
 
 func TestEachEntryHasPicturesBothNumbersAFailureAndASource(t *testing.T) {
-	const number = `\*\*\d[^*]*\*\*`
-	for _, entry := range entries(t) {
-		assert.Regexp(t, `\n!\[Without .+\.svg\)\n!\[Gain .+-bars\.svg\)\n\n`+
+	const number = `\*\*(all )?\d[^*]*\*\*`
+	declared, err := readEvidence(evidenceFile)
+	require.NoError(t, err)
+	require.Len(t, entries(t), len(declared), "remove the evidence that no entry uses")
+
+	for i, entry := range entries(t) {
+		bars, gain := `!\[Gain .+-bars\.svg\)\n`, `.*`+number+`.+`+number+`.*`
+		if declared[declared.names()[i]].Gain == byDefinition {
+			bars, gain = "", `[^\d\n]+`
+		}
+		assert.Regexp(t, `\n!\[Without .+\.svg\)\n`+bars+`\n`+
 			`- \*\*Conditions:\*\* .+\n`+
-			`- \*\*Gain:\*\* .*`+number+`.+`+number+`.*\n`+
+			`- \*\*Gain:\*\* `+gain+`\n`+
 			`- \*\*Price:\*\* .+\n`+
 			`- \*\*How it fails:\*\* .+\n`+
 			`- \*\*Further reading:\*\* \[.+\]\(http.+\n`+
 			`- \*\*Labs?:\*\* `, entry)
 	}
+}
 
+func TestEachCountOfFailedRequestsHasItsTotal(t *testing.T) {
 	declared, err := readEvidence(evidenceFile)
 	require.NoError(t, err)
-	assert.Len(t, entries(t), len(declared), "remove the evidence that no entry uses")
+
+	p, counts := newPage(inBrowser), 0
+	for name, evidence := range declared {
+		e, err := p.entry(t.Context(), name, evidence)
+		require.NoError(t, err)
+		if strings.HasPrefix(e.experiment.Value, "failed") {
+			counts++
+			assert.Regexp(t, `^(\*\*(all|[\d,]+ of) [\d,]+\*\*){2}$`, e.ControlGain()+e.Gain(), name)
+		}
+	}
+	assert.Positive(t, counts)
+}
+
+func TestThePatternsOnOneMachineAreDrawnOnOne(t *testing.T) {
+	for _, name := range []string{"sidecar", "ambassador", "adapter"} {
+		assert.Contains(t, read(t, docs+picturesFolder+"/"+name+".svg"), ">one machine<", name)
+	}
+
+	_, err := newPage(inBrowser).system(t.Context(), labVariant{"config-sidecar", ""}, "{etcd > config-manager} > app")
+	assert.ErrorContains(t, err, "on one machine")
 }
 
 func TestEachLabHasAPatternAndTheIndexHasEachPattern(t *testing.T) {
@@ -164,6 +193,15 @@ func TestWhatNoRecordingSupportsIsRefused(t *testing.T) {
 		_, err := newPage(inBrowser).render(t.Context(), "{{"+action+"}}")
 		assert.ErrorContains(t, err, problem)
 	}
+}
+
+func TestAPriceCannotBeShownAsAGain(t *testing.T) {
+	declared, err := readEvidence(evidenceFile)
+	require.NoError(t, err)
+	declared["cache"].Gain = inSecondFigure
+
+	_, err = newPage(inBrowser).entry(t.Context(), "cache", declared["cache"])
+	assert.ErrorContains(t, err, "shows no gain in its second figure")
 }
 
 func TestADiagramHasOnlyThePartsThatItsDesignRuns(t *testing.T) {

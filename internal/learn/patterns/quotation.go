@@ -148,6 +148,12 @@ func (q *quotation) Price() (string, error) { return q.price(q.design) }
 // ControlPrice returns the control's price.
 func (q *quotation) ControlPrice() (string, error) { return q.price(q.control) }
 
+// Second returns the design's second figure, if that is not its price.
+func (q *quotation) Second() string { return q.second(q.design) }
+
+// ControlSecond returns the control's second figure.
+func (q *quotation) ControlSecond() string { return q.second(q.control) }
+
 // Table returns both rows as a Markdown table.
 func (q *quotation) Table() (string, error) {
 	var rows string
@@ -170,7 +176,19 @@ func (q *quotation) price(s side) (string, error) {
 	if err := q.checkPrice(); err != nil {
 		return "", err
 	}
-	return "**" + s.trial.Price.Text(experiment.PriceOf(q.experiment)) + "**", nil
+	return q.second(s), nil
+}
+
+func (q *quotation) second(s side) string {
+	return "**" + s.trial.Price.Text(experiment.PriceOf(q.experiment)) + "**"
+}
+
+// checkSaving fails unless the design is clearly better than the control in the second figure.
+func (q *quotation) checkSaving() error {
+	if !q.verdict.HasPrice || q.verdict.Price != experiment.Better {
+		return fmt.Errorf("%s of %s shows no gain in its second figure", q.experiment.Name, q.lab.Slug)
+	}
+	return nil
 }
 
 // checkPrice fails unless the design clearly pays more than the control.

@@ -86,7 +86,7 @@ func TestJUnitHasAUsersTextAndTheValuesOfAPassingCase(t *testing.T) {
 		}
 		require.NoError(t, xml.Unmarshal([]byte(printedWith(t, text, "junit")), &read))
 		require.Equal(t, `"`+text+`" should help`, read.Case.Name)
-		require.Contains(t, read.Case.Output, text+" in 10s: 0 against the control's 200")
+		require.Contains(t, read.Case.Output, text+" in 10s: 0 of 200 against the control's all 200")
 	}
 }
 

@@ -19,7 +19,7 @@ func showOn(progress *output.Progress) func(format.Experiment, experiment.Trial)
 		state, text := output.Working, t.Progress(time.Now())
 		switch {
 		case t.Valid():
-			state, text = output.Done, experiment.Text(e, t.Value)+" ("+experiment.Title(e)+")"
+			state, text = output.Done, t.Text(e)+" ("+experiment.Title(e)+")"
 		case t.Done():
 			state, text = output.Failed, "no result: "+t.Problem
 		}

@@ -59,7 +59,7 @@ experiments:
       - &second {run: {node: etcd, run: [/ddsctl, node, etcd-client, put, app/config, "color: blue\nrevision: 2"]}}
       - &third {run: {node: etcd, run: [/ddsctl, node, etcd-client, put, app/config, "color: blue\nrevision: 3"]}}
     window: 5s
-    figure: changes that reach visitors
+    figure: changes that reach visitors, of 3
     command: &served {node: etcd, run: [/ddsctl, node, fetch, "http://app:8080/config"], match: 'revision: (\d+)'}
     better: higher
     noise: 0.5
@@ -87,7 +87,7 @@ experiments:
       - *second
       - *third
     window: 13s # the sidecar also compares its file with etcd every five seconds
-    figure: later changes that reach visitors
+    figure: later changes delivered, of 3
     command: *served
     better: higher
     noise: 0.5

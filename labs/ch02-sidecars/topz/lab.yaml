@@ -79,7 +79,7 @@ experiments:
     condition: The application has three processes, and no tool that lists them.
     view: processes
     window: 2s
-    figure: app processes that you can see
+    figure: visible app processes, of 3
     command:
       node: cache
       run:

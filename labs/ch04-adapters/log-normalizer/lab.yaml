@@ -69,7 +69,7 @@ experiments:
                 { printf 'POST /log?level=WARN&text=%s HTTP/1.0\r\n\r\n' $text >&0; read -r _; } <>/dev/tcp/app/8080 || exit
               done
     window: 5s
-    figure: warnings that a search finds
+    figure: warnings found by a search, of 40
     command:
       node: normalizer
       run: [bash, -c, 'grep "$(grep -oE "disk-[0-9]+" /logs/app.log | tail -n 1)" /out/all.json | grep -i warn | wc -l']
@@ -98,7 +98,7 @@ experiments:
                 { printf 'POST /log?level=OOPS&text=%s HTTP/1.0\r\n\r\n' $text >&0; read -r _; } <>/dev/tcp/app/8080 || exit
               done
     window: 5s
-    figure: new errors that a search finds
+    figure: new errors found, of 200
     command:
       node: normalizer
       run: [bash, -c, 'grep "$(grep -oE "stock-[0-9]+" /logs/app.log | tail -n 1)" /out/all.json | grep ''"level":"error"'' | wc -l']

@@ -71,7 +71,7 @@ experiments:
     figure: visits that take over 100ms
     value: slower{workload=visitors,than=100ms}
     price:
-      figure: age of the oldest page
+      figure: page age, rounded down
       command: # it reads the visitors' copy for three seconds; if that is not replaced, it will get older
         node: cache
         run:

@@ -135,7 +135,7 @@ experiments:
     unit: s
     noise: 1.2 # the pause before an item's fourth attempt
     price:
-      figure: wrong analyses
+      figure: wrong analyses, of 3
       command: # of three new items
         node: detect
         run:

@@ -71,14 +71,14 @@ experiments:
           timeout: 20s
       - inject: [kill, worker-2]
     window: 12s
-    figure: orders given up
+    figure: orders given up, of 9
     value: increase(stat:workqueue_dead{node=queue})
     noise: 0.5 # a worker holds one item
     price:
-      figure: videos started twice
+      figure: videos started twice, of 9
       value: increase(stat:workqueue_redone{node=queue})
       noise: 0.5
-      worth: Worth it if the work is safe to repeat, as a thumbnail is. A payment is not.
+      worth: Worth it if the work is safe to repeat, unlike a payment.
     designs:
       - {label: hand out items once, variant: once}
       - label: retry after the lease

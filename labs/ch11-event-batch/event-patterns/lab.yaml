@@ -83,20 +83,15 @@ experiments:
     window: 8s
     figure: rejected visits
     value: failed{workload=visitors}
-    price:
-      figure: memory in use
-      value: memory
-      worth: Topics need three brokers, and events must wait.
+    price_in_words: Topics need brokers, and the events wait until the stage is back.
     designs:
       - {label: call the next stage, variant: direct}
       - label: retry the call
         variant: retrying
         should: not-help
-        costs: same
         why: A caller can only retry while its own caller waits, and the outage lasts longer.
       - label: connect with topics
         should: help
-        costs: more
         why: A topic accepts events whether or not the next stage reads them.
   - name: dead-stage
     label: kill the splitter

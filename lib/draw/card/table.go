@@ -1,6 +1,7 @@
 package card
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -14,9 +15,11 @@ type Table []Row
 
 // Row is the result of one design.
 type Row struct {
-	Label  string
-	Value  float64
-	Text   string // the value with its unit, or "" if there is none
+	Label string
+	Value float64
+	// Whole is the value of a full bar, such as the total of a count. If it is 0, the column sets the scale.
+	Whole  float64 `json:",omitempty"`
+	Text   string  // the value with its unit, or "" if there is none
 	Remark string
 	// Detail is what the remark rests on. It gets a line of its own if it does not fit behind that.
 	Detail string `json:",omitempty"`
@@ -32,6 +35,7 @@ type Price struct {
 	// Gain and Name are the headings of the two columns.
 	Gain, Name string
 	Value      float64
+	Whole      float64 `json:",omitempty"`
 	Text       string
 	// GainInk replaces the row's ink for the first figure, if there is a Text.
 	GainInk, Ink cell.Ink
@@ -53,13 +57,13 @@ const (
 
 // bar is one figure of a row.
 type bar struct {
-	value float64
-	text  string
-	ink   cell.Ink
+	value, whole float64
+	text         string
+	ink          cell.Ink
 }
 
 func (row Row) bars() []bar {
-	gain, p := bar{row.Value, row.Text, row.Ink}, row.Price
+	gain, p := bar{row.Value, row.Whole, row.Text, row.Ink}, row.Price
 	if p == nil {
 		return []bar{gain}
 	}
@@ -67,7 +71,7 @@ func (row Row) bars() []bar {
 	if p.Text != "" {
 		gain.ink = p.GainInk
 	}
-	return []bar{gain, {p.Value, p.Text, p.Ink}}
+	return []bar{gain, {p.Value, p.Whole, p.Text, p.Ink}}
 }
 
 func (row Row) fullRemark() string {
@@ -105,7 +109,8 @@ func (t Table) layout(remark func(Row) string) layout {
 			if i == len(l.columns) {
 				l.columns = append(l.columns, column{})
 			}
-			l.columns[i] = column{max(l.columns[i].values, cell.Width(b.text)), max(l.columns[i].scale, b.value)}
+			c := l.columns[i]
+			l.columns[i] = column{max(c.values, cell.Width(b.text)), max(c.scale, b.value, b.whole)}
 		}
 		if row.Text != "" { // any other remark begins in the column of the bars
 			l.remarks = max(l.remarks, cell.Width(remark(row)))
@@ -131,8 +136,8 @@ func (t Table) fitted(width int) layout {
 	return t.layout(Row.remarkAlone)
 }
 
-// Lines returns the table with all bars of a figure on one scale. It has a line for each row, one for the headings of
-// two figures, and one for each remark or detail that does not fit into its row.
+// Lines returns a line for each row, one for the headings of two figures, and one for each remark or detail that does
+// not fit into its row.
 func (t Table) Lines(width int) (lines [][]Span) {
 	l := t.fitted(width)
 	longest := max(l.roomForBars(width), minBar/max(len(l.columns), 1))
@@ -222,7 +227,7 @@ func (b bar) span(c column, longest int) Span {
 	text := b.text
 	if b.value > 0 {
 		blocks := "▏"
-		if length := int(math.Round(b.value / c.scale * float64(longest))); length > 0 {
+		if length := int(math.Round(b.value / cmp.Or(b.whole, c.scale) * float64(longest))); length > 0 {
 			blocks = strings.Repeat("▇", length)
 		}
 		text = blocks + " " + text

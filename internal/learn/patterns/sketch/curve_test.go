@@ -13,7 +13,7 @@ import (
 // series returns points from pairs of x and y.
 func series(numbers ...float64) (points []Point) {
 	for i := 0; i < len(numbers); i += 2 {
-		points = append(points, Point{numbers[i], Value{numbers[i+1], fmt.Sprintf("%g/s", numbers[i+1])}})
+		points = append(points, Point{numbers[i], Value{numbers[i+1], 0, fmt.Sprintf("%g/s", numbers[i+1])}})
 	}
 	return points
 }

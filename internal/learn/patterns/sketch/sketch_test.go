@@ -24,10 +24,10 @@ func example(t *testing.T) Comparison {
 		With:       parsed(t, "users > +proxy (checks) > !~web-1 (dead), web-2"),
 		Experiment: "kill a server",
 		Condition:  "It is under load.",
-		Gain:       Measure{Title: "failed requests", Without: Value{300, "300"}, With: Value{1, "1"}},
+		Gain:       Measure{Title: "failed requests", Without: Value{300, 0, "300"}, With: Value{1, 0, "1"}},
 		Price: Measure{
-			Title: "reads <1s old", HigherIsBetter: true, Whole: 1,
-			Without: Value{0.5, "50 %"}, With: Value{0, "0 %"},
+			Title: "reads <1s old", HigherIsBetter: true,
+			Without: Value{0.5, 1, "50 %"}, With: Value{0, 1, "0 %"},
 		},
 	}
 }
@@ -96,8 +96,39 @@ func TestWhatCannotBeDrawnIsRefused(t *testing.T) {
 	for text, problem := range map[string]string{
 		"users > web (slow, dead)": `"web (slow" is not a part`,
 		"a, b > c, d":              "would cross",
+		"{a} > {b}":                "one pair of braces",
 	} {
 		_, err := Parse(text)
 		assert.ErrorContains(t, err, problem)
 	}
+}
+
+func TestACountIsDrawnAsAFractionOfItsOwnTotal(t *testing.T) {
+	c := example(t)
+	c.Gain = Measure{Title: "failed", Without: Value{100, 1000, "100 of 1,000"}, With: Value{64, 64, "all 64"}}
+	assert.Regexp(t, `without ▇{3} 100 of 1,000\n  with    ▇{30} all 64\n`, c.Text())
+
+	_, svg, err := c.SVG()
+	require.NoError(t, err)
+	assert.Regexp(t, `class="without"[^>]* width="16(\.0)?"`, svg)
+}
+
+func TestPartsOnOneMachineShareAFrameAndADiagramNeedsNoBars(t *testing.T) {
+	c := Comparison{
+		Subject: "a sidecar", Without: parsed(t, "etcd > web"),
+		With: parsed(t, "etcd > {+config-manager as sidecar > web (reloads)}"),
+	}
+	assert.Equal(t, `Without a sidecar
+  etcd ──▶ web
+
+With a sidecar
+  etcd ──▶ [sidecar] ──▶ web
+                         reloads
+           └ one machine ──────┘`, c.Text())
+
+	systems, bars, err := c.SVG()
+	require.NoError(t, err)
+	assert.Empty(t, bars)
+	assert.Contains(t, systems, "sidecar and web share one machine.")
+	assert.Equal(t, 1, strings.Count(systems, ">one machine<"))
 }

@@ -46,12 +46,21 @@ text { font-family: system-ui, "Segoe UI", Helvetica, Arial, sans-serif; fill: v
 .link { fill: none; stroke: var(--line); stroke-width: 1.3 } .idle { stroke-dasharray: 2 3 }
 `
 
-// SVG returns the picture of both systems and that of the bars, which have the same size. It fails if a text or a
-// system is too wide.
+// SVG returns the picture of both systems and that of the bars, which have the same size. bars is "" if the comparison
+// has none. It fails if a text or a system is too wide.
 func (c Comparison) SVG() (systems, bars string, err error) {
-	height := max(c.systemsHeight(), c.barsHeight())
-	left, right := newCard(c.DescribeSystems(), height), newCard(c.DescribeBars(), height)
+	height := c.systemsHeight()
+	if c.HasBars() {
+		height = max(height, c.barsHeight())
+	}
+
+	left := newCard(c.DescribeSystems(), height)
 	c.drawSystems(left)
+	if !c.HasBars() {
+		return left.svg.String(), "", left.err
+	}
+
+	right := newCard(c.DescribeBars(), height)
 	c.drawBars(right)
 	return left.svg.String(), right.svg.String(), errors.Join(left.err, right.err)
 }

@@ -11,7 +11,7 @@ const (
 	barPitch   = 19.0
 	barHeight  = 12.0
 	barLeft    = 66.0
-	barLength  = 192.0
+	barLength  = 160.0
 	// minBarLength keeps a small value apart from zero.
 	minBarLength = 2.0
 )
@@ -56,19 +56,19 @@ func (m Measure) draw(on *card, name string, top float64) {
 
 	for _, b := range m.bars() {
 		y += barPitch
-		on.bar(b, y, m.Whole > 0)
+		on.bar(b, y)
 	}
 }
 
-// bar draws a bar with its label and its number, whose baseline is at y. A track shows the length of 100 %.
-func (c *card) bar(b bar, y float64, hasTrack bool) {
+// bar draws a bar with its label and its number, whose baseline is at y. A track shows the whole.
+func (c *card) bar(b bar, y float64) {
 	top, length := y-barHeight+2, math.Round(b.length*barLength)
 	if b.length > 0 {
 		length = max(length, minBarLength)
 	}
 
 	end := length
-	if hasTrack {
+	if b.hasWhole {
 		c.rect("track", barLeft, top, barLength, barHeight, 2)
 		end = barLength
 	}

@@ -13,6 +13,8 @@ const (
 	arrowLength    = 6.0
 	// noteGap is the space between a name and a note in the same line.
 	noteGap = 8.0
+	// framePadding is the space between the frame of a machine and its parts.
+	framePadding = 6.0
 )
 
 // box is a part in its place.
@@ -28,9 +30,18 @@ func (c Comparison) systemsHeight() (height float64) {
 	return height
 }
 
-func (p panel) height() float64 { return headingHeight + p.system.height() + margin }
+func (p panel) height() float64 { return headingHeight + p.diagram.height() + margin }
 
-func (s System) height() (height float64) {
+// height leaves as much room below a frame as its label takes above, so that all arrows stay on one line.
+func (s System) height() float64 {
+	from, to := s.machine()
+	if from == to {
+		return s.tallestColumn()
+	}
+	return max(s.tallestColumn(), s[from:to].tallestColumn()+2*(framePadding+noteHeight))
+}
+
+func (s System) tallestColumn() (height float64) {
 	for _, column := range s {
 		height = max(height, columnHeight(column))
 	}
@@ -70,32 +81,46 @@ func (c Comparison) drawSystems(on *card) {
 			on.rule(top)
 		}
 		on.text("bold", margin, top+21, headingSize, p.heading)
-		p.draw(on, top+headingHeight+(spare+p.system.height())/2)
+		p.diagram.draw(on, p.heading, top+headingHeight+(spare+p.diagram.height())/2)
 		top += p.height() + spare
 	}
 }
 
-// draw draws the system around a horizontal line.
-func (p panel) draw(on *card, middle float64) {
-	boxes, gaps := 0.0, float64(len(p.system)-1)
-	for _, column := range p.system {
+func (s System) draw(on *card, heading string, middle float64) {
+	boxes, gaps := 0.0, float64(len(s)-1)
+	for _, column := range s {
 		boxes += columnWidth(column)
 	}
-	on.mustFit(p.heading, boxes+gaps*minColumnGap)
+	on.mustFit(heading, boxes+gaps*minColumnGap)
 
 	gap := min(maxColumnGap, float64(int((inner-boxes)/max(gaps, 1))))
-	x := (width - boxes - gaps*gap) / 2
+	lefts := []float64{(width - boxes - gaps*gap) / 2}
+	for i, column := range s {
+		lefts = append(lefts, lefts[i]+columnWidth(column)+gap)
+	}
+	if from, to := s.machine(); from < to {
+		on.frame(lefts[from], lefts[to]-gap, middle, s[from:to].tallestColumn())
+	}
+
 	var previous []box
-	for _, column := range p.system {
-		placed := place(column, x, middle)
+	for i, column := range s {
+		placed := place(column, lefts[i], middle)
 		for _, to := range placed {
 			for _, from := range previous {
 				on.arrow(from, to)
 			}
 			on.box(to)
 		}
-		previous, x = placed, x+columnWidth(column)+gap
+		previous = placed
 	}
+}
+
+// frame draws a machine behind parts that reach from left to right, and have a height.
+func (c *card) frame(left, right, middle, height float64) {
+	w := max(right-left, textWidth(machineLabel, noteSize)) + 2*framePadding
+	centre, top := (left+right)/2, middle-height/2-framePadding-noteHeight
+	c.rect("track", centre-w/2, top, w, height+2*framePadding+noteHeight, 8)
+	c.text("middle dim", centre, top+noteHeight, noteSize, machineLabel)
 }
 
 func place(column []Part, x, middle float64) (boxes []box) {
@@ -114,7 +139,7 @@ func (c *card) arrow(from, to box) {
 
 	class := "link idle"
 	if !from.Idle && !to.Idle {
-		c.path("head", svg.Path("M%.1f %.1fl-%g -3.5v7z", x2, y2, arrowLength))
+		c.arrowHead(x2, y2)
 		class, x2 = "link", x2-arrowLength
 	}
 
@@ -122,14 +147,23 @@ func (c *card) arrow(from, to box) {
 	c.path(class, svg.Path(curve, x1, y1, bend, y1, bend, y2, x2, y2))
 }
 
-func (c *card) box(b box) {
-	class, note := "box", "dim"
+func (c *card) arrowHead(x, y float64) {
+	c.path("head", svg.Path("M%.1f %.1fl-%g -3.5v7z", x, y, arrowLength))
+}
+
+// classes returns the classes of a part's box and of its note.
+func (p Part) classes() (box, note string) {
 	switch {
-	case b.Failing:
-		class, note = "failing", "alarm"
-	case b.HasPattern:
-		class, note = "pattern", "with"
+	case p.Failing:
+		return "failing", "alarm"
+	case p.HasPattern:
+		return "pattern", "with"
 	}
+	return "box", "dim"
+}
+
+func (c *card) box(b box) {
+	class, note := b.classes()
 	c.rect(class, b.x, b.y, b.w, b.h, 5)
 
 	centre, baseline := b.x+b.w/2, b.y+b.h/2+4

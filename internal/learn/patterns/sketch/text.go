@@ -13,13 +13,19 @@ const (
 	textColumns = 70
 )
 
+// connectorColumns is the width of the arrows between two columns.
+const connectorColumns = 5
+
 // Text returns the diagram and the bars for a terminal. ✗ marks a failing part, and brackets mark the pattern.
 func (c Comparison) Text() string {
 	var lines []string
 	for _, p := range c.panels() {
 		lines = append(lines, p.heading)
-		lines = append(lines, p.system.lines()...)
+		lines = append(lines, p.diagram.lines()...)
 		lines = append(lines, "")
+	}
+	if !c.HasBars() {
+		return strings.TrimSpace(strings.Join(lines, "\n"))
 	}
 
 	lines = append(lines, wrap(c.Condition, textColumns)...)
@@ -48,7 +54,26 @@ func (s System) lines() []string {
 			lines = append(lines, trimmed)
 		}
 	}
-	return lines
+	return append(lines, s.machineLines()...)
+}
+
+// machineLines returns a brace below the parts that run on one machine, if there are any.
+func (s System) machineLines() []string {
+	from, to := s.machine()
+	if from == to {
+		return nil
+	}
+
+	start := func(column int) int {
+		at := 2 + column*connectorColumns
+		for _, before := range s[:column] {
+			at += utf8.RuneCountInString(columnRow(before, 0))
+		}
+		return at
+	}
+	label := "└ " + machineLabel + " "
+	rest := start(to) - connectorColumns - start(from) - utf8.RuneCountInString(label) - 1
+	return []string{strings.Repeat(" ", start(from)) + label + strings.Repeat("─", max(rest, 0)) + "┘"}
 }
 
 // columnRow returns one row of a column, padded to the column's width.
@@ -86,7 +111,7 @@ func (p Part) markedName() string {
 func connector(from, to []Part, row int) string {
 	last := max(len(from), len(to)) - 1
 	if row > last {
-		return "     "
+		return strings.Repeat(" ", connectorColumns)
 	}
 
 	tail, head := " ", " "

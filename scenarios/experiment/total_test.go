@@ -1,0 +1,46 @@
+package experiment
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/ddsctl/ddsctl/labs/format"
+)
+
+func TestACountHasItsTotal(t *testing.T) {
+	failed := format.Experiment{Value: "failed{workload=shop}"}
+	lost := format.Experiment{Figure: "lost updates, out of 300", Command: &format.Command{}}
+	for _, c := range []struct {
+		e    format.Experiment
+		r    Result
+		want string
+	}{
+		{failed, Result{Value: 187, Failed: 187, Requests: 1129}, "187 of 1,129"},
+		{failed, Result{Value: 64, Failed: 64, Requests: 64}, "all 64"},
+		{failed, Result{Requests: 64}, "0 of 64"},
+		{failed, Result{Value: 70, Failed: 60, Requests: 64}, "70"}, // they were not all due in the window
+		{lost, Result{Value: 257, Requests: 1000}, "257 of 300"},
+		{lost, Result{Value: 301}, "301"},
+		{format.Experiment{Value: "last(stat:waiting)"}, Result{Value: 35, Failed: 35, Requests: 70}, "35"},
+	} {
+		assert.Equal(t, c.want, c.r.Text(c.e))
+	}
+	assert.Equal(t, "lost updates", Title(lost))
+}
+
+func TestAFullBarIsTheTotalOfItsOwnRow(t *testing.T) {
+	failing := func(design string, failed, requests uint64) Trial {
+		trial := measured(outage, design, float64(failed))
+		trial.Failed, trial.Requests = failed, requests
+		return trial
+	}
+
+	table := Table{Experiment: outage}.With(failing("a fixed ring", 1000, 1000))
+	drawn := shown(table.With(failing("eject dead shards", 505, 1010)), 73)
+	assert.Regexp(t, `a fixed ring +▇{20} all 1,000 `, drawn)
+	assert.Regexp(t, `eject dead shards +▇{10} 505 of 1,010 `, drawn)
+
+	table = Table{Experiment: outage}.With(failing("a fixed ring", 100, 1000))
+	assert.Regexp(t, `a fixed ring +▇{2} 100 of 1,000 `, shown(table, 73))
+}
