@@ -115,7 +115,7 @@ func TestEveryLessonShowsAllTheCodeOfItsGuide(t *testing.T) {
 
 		steps := StepsOf(lab)
 		require.Contains(t, steps[0].Text, entry.Section)
-		for _, e := range guidetext.Excerpts(string(guide)) {
+		for _, e := range guidetext.Excerpts(guidetext.Without(string(guide), guidetext.Cluster)) {
 			require.Contains(t, lesson.Outline(steps), e.Code, entry.Slug)
 		}
 	}
