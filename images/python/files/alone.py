@@ -14,18 +14,20 @@ import time
 from collections.abc import Callable, Generator, Iterator, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from pathlib import Path
+from typing import TypeVar
 
 from tester import Call, output, show, step
 
+Move = TypeVar("Move")
 # An Outcome prepares the lab, yields the function that sends the request, gets that request back, and cleans up.
-Outcome = Generator[Callable[[], Call], Call]
+Outcome = Generator[Callable[[], Call], Call, None]
 
 _outcomes: dict[str, Callable[[], Outcome]] = {}
 _recalls: list[Callable[[], None]] = []
 _sender = ThreadPoolExecutor(1)
 
 
-def each_sequence[Move](moves: Sequence[Move], longest: int) -> Iterator[tuple[Move, ...]]:
+def each_sequence(moves: Sequence[Move], longest: int) -> Iterator[tuple[Move, ...]]:
     """Yields all sequences of up to a number of moves. The shortest come first, because they explain a bug best."""
     for length in range(longest + 1):
         yield from itertools.product(moves, repeat=length)

@@ -14,7 +14,7 @@ import traceback
 from collections import deque
 from collections.abc import Callable, Iterator
 from pathlib import Path
-from typing import NoReturn
+from typing import NoReturn, TypeVar
 
 import frozen
 import stuck
@@ -28,6 +28,8 @@ PRINTS_HEADING = "the program printed:"  # ddsctl splits a report at this line
 SHOWN_LINES = 1000 if os.isatty(1) else 20
 SHOWN_WIDTH = 150
 NOTED_PRINTS = 3000  # characters that outlast a frozen process
+
+Check = TypeVar("Check", bound=Callable[..., object])
 
 
 class _Prints(io.TextIOBase):
@@ -55,7 +57,7 @@ _story = ""
 _steps = 0  # of progress
 
 
-def choose[Check: Callable[..., object]](*checks: Check) -> Check:
+def choose(*checks: Check) -> Check:
     """Returns the check that the command line names."""
     by_name = {check.__name__.replace("_", "-"): check for check in checks}
     if len(sys.argv) != 2 or sys.argv[1] not in by_name:

@@ -18,7 +18,11 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from typing import Any, NoReturn
+from typing import Any, NoReturn, TypeVar
+
+T = TypeVar("T")
+R = TypeVar("R")
+Step = TypeVar("Step", bound=Callable[..., None])
 
 SOCKET = "/tmp/tester.sock"
 MAX_BODY = 4 << 20
@@ -73,7 +77,7 @@ class Call:
     def response(self) -> str:
         return self.error or f"{self.status} {self.note or shorten(self.body)}".strip()
 
-    def field[T](self, name: str, kind: type[T]) -> T:
+    def field(self, name: str, kind: type[T]) -> T:
         """Returns a field of the JSON object in the body, and fails the stage if it is missing."""
         try:
             value = json.loads(self.body)[name]
@@ -219,7 +223,7 @@ def expect(made: Call, *statuses: int, before: Iterable[Call] = ()) -> Call:
     fail(f"{made.to} answered {made.request} with {made.response}; the contract asks for {wanted}", *before, made)
 
 
-def until[T](seconds: float, attempt: Callable[[], T], done: Callable[[T], object] = bool) -> T:
+def until(seconds: float, attempt: Callable[[], T], done: Callable[[T], object] = bool) -> T:
     """Repeats an attempt until it is done or the time is over, and returns its last result."""
     deadline = time.monotonic() + seconds
     while not (is_done := done(result := attempt())) and time.monotonic() < deadline:
@@ -228,7 +232,7 @@ def until[T](seconds: float, attempt: Callable[[], T], done: Callable[[T], objec
     return result
 
 
-def together[T, R](work: Callable[[T], R], items: Iterable[T], at_once: int = 32) -> list[R]:
+def together(work: Callable[[T], R], items: Iterable[T], at_once: int = 32) -> list[R]:
     """Does the work for several items at the same time, and returns the results in their order."""
     with ThreadPoolExecutor(at_once) as pool:
         return list(pool.map(work, items))
@@ -306,7 +310,7 @@ def show(made: Call) -> None:
     output(_line(made))
 
 
-def step[Step: Callable[..., None]](function: Step, name: str = "") -> Step:
+def step(function: Step, name: str = "") -> Step:
     """Lets `check NAME ARGUMENT...` call a function. By default, NAME is its name, with hyphens for underscores."""
     _steps[name or function.__name__.replace("_", "-")] = function
     return function

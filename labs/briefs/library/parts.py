@@ -12,8 +12,9 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
 from contextvars import ContextVar
 from dataclasses import dataclass
 from http import HTTPStatus
-from typing import Any
+from typing import Any, TypeVar
 
+T = TypeVar("T")
 Handler = Callable[[str, list[str], Any], Awaitable[Any]]
 
 CONNECT_TIMEOUT = 0.25
@@ -39,7 +40,7 @@ class Unreachable(Failed):
     """There was no response."""
 
 
-def spawn[T](work: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
+def spawn(work: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
     """Does work in the background."""
     task = asyncio.create_task(work)
     _tasks.add(task)
@@ -236,7 +237,7 @@ class Neighbours:
         for node in self.all():
             node.silent = float("-inf") if node is first else max(node.silent, 0)
 
-    async def ask[T](self, request: Callable[[Node], Awaitable[T]], in_turn: bool = True) -> T:
+    async def ask(self, request: Callable[[Node], Awaitable[T]], in_turn: bool = True) -> T:
         """Sends a request to one node after another, until one responds."""
         *others, last = self.order(in_turn)
         for node in others:
