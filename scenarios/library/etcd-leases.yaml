@@ -4,15 +4,16 @@ summary: The owner stops by its own clock before its lease expires. So there is 
 lab: etcd-leases
 variant: careful
 phases:
-  - name: steady
-    for: 6s
-    steps: # forget the stale uses of an earlier split brain, well before they are measured
+  - name: preparation
+    for: 2s
+    steps:
+      - run: {node: vault, run: [/ddsctl, node, contender, take, contender-1], timeout: 40s}
+      # The vault forgets the stale uses of an earlier split brain.
       - run: {node: vault, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/reset"]}
+  - {name: steady, for: 6s}
   - name: cut_off
     for: 16s
     steps:
-      - run: {node: vault, run: [/ddsctl, node, contender, take, contender-1], timeout: 40s}
-      - run: {node: vault, run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/reset"]}
       - {name: cut, at: 3s, inject: [cut, "contender-1<->etcd"]}
       - {name: joined, at: 11s, heal: cut}
   - {name: recovery, for: 8s}

@@ -24,7 +24,7 @@ func TestAPageTellsAColleagueHowTheRunWasMade(t *testing.T) {
 	var out bytes.Buffer
 	require.NoError(t, HTML(&out, r))
 	for _, want := range []string{"waited up to 30ms",
-		"poisson, 200/s", "32, timeout 2s", "9 × read, 1 × write", r.Command, r.Script} {
+		"poisson, 200/s", "32 to 1000, timeout 2s", "9 × read, 1 × write", r.Command, r.Script} {
 		require.Contains(t, out.String(), want)
 	}
 	require.NotContains(t, out.String(), "secret")

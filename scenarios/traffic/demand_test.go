@@ -66,7 +66,7 @@ func TestAServerWithOneWorkerAnswersEveryRequest(t *testing.T) {
 	for name, spec := range map[string]workload.Spec{
 		"on demand":           workload.Spec{Arrival: slow, Requests: 10}.FollowDemand(),
 		"default of lab.yaml": {Arrival: slow, Requests: 10},
-		"fixed pool":          {Arrival: slow, Requests: 10, Connections: 50},
+		"fixed pool":          {Arrival: slow, Requests: 10, Connections: 50, MaxConnections: 50},
 		"closed loop":         {Loop: workload.LoopClosed, Requests: 100},
 		"short closed loop":   {Loop: workload.LoopClosed, Requests: 3},
 	} {
@@ -137,7 +137,7 @@ func TestALargePoolIsFilledOnceTheServerHasKeptAConnection(t *testing.T) {
 	s := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	t.Cleanup(s.Close)
 	var opened atomic.Int64
-	run := start(t, workload.Spec{Target: target(s.URL), Arrival: never, Connections: 40},
+	run := start(t, workload.Spec{Target: target(s.URL), Arrival: never, Connections: 40, MaxConnections: 40},
 		counting(s.Listener.Addr().String(), &opened))
 	defer run.Stop()
 	oneByOne(t, run, 1)

@@ -63,7 +63,7 @@ func played(t *testing.T, s *script, spec workload.Spec) (*traffic.Run, traffic.
 	var table protocol.Table
 	require.NoError(t, table.Register(workload.MySQL, func(protocol.Config) (protocol.Protocol, error) { return s, nil }))
 	spec.Target, spec.Connections, spec.Duration = target("mysql://x"), 1, lasting(200*time.Millisecond)
-	spec.Arrival = workload.Arrival{Rate: 100}
+	spec.Arrival, spec.MaxConnections = workload.Arrival{Rate: 100}, 1
 	spec.Mix = []workload.Operation{{Operation: workload.Statement, Statement: "ask"}}
 	run := start(t, spec, func(o *traffic.Options) { o.Protocols = &table })
 	return run, run.Wait()

@@ -332,7 +332,8 @@ func TestConnectionsAreClosedAfterAsManyRequestsAsSaid(t *testing.T) {
 	s := newStore(t)
 	var opened atomic.Int64
 	r := start(t, workload.Spec{Target: target(s.url()), Arrival: workload.Arrival{Rate: 500}, Connections: 2, RequestsPerConnection: 10,
-		Duration: lasting(400 * time.Millisecond)}, counting(s.address, &opened)).Wait()
+		MaxConnections: 2,
+		Duration:       lasting(400 * time.Millisecond)}, counting(s.address, &opened)).Wait()
 	balanced(t, r)
 	require.Zero(t, r.TotalFailed)
 	require.GreaterOrEqual(t, opened.Load(), int64(20))
