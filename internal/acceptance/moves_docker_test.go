@@ -137,6 +137,9 @@ func (p *freePlay) play(name string, move func(*freePlay)) {
 		own.user = p.on(t)
 		began := time.Now()
 		move(&own)
+		if slices.Contains(p.lab.Format.Terms, metastable) {
+			own.relieve()
+		}
 		t.Logf("recovered after %s", own.requireRecovery(p.usual))
 
 		limited := slices.DeleteFunc(telemetry.AtClientLimit(p.seen.Since(began)), p.declaresPool)
@@ -145,6 +148,21 @@ func (p *freePlay) play(name string, move func(*freePlay)) {
 	if !passed {
 		p.t.FailNow()
 	}
+}
+
+// metastable is the term of the labs which teach that an overload can outlast its cause.
+const metastable = "metastable failure"
+
+// relieve pauses the traffic until no request is open any more, which ends such an overload.
+func (p *freePlay) relieve() {
+	p.run("traffic", "set", p.name, "--pause")
+	p.holdUntil("no request is open", func(s telemetry.Snapshot) bool {
+		return !slices.ContainsFunc(s.Links, func(l telemetry.Link) bool {
+			return l.Requests != nil && l.Requests.Waiting > 0
+		})
+	})
+	require.NoError(p.t, p.seen.SleepUntil(p.t.Context(), time.Now().Add(moveLasts))) // abandoned work is still queued
+	p.run("traffic", "set", p.name, "--resume")
 }
 
 func (p *freePlay) declaresPool(name string) bool {
