@@ -378,6 +378,59 @@ test("on a small phone, each guide has its whole diagram, a link to its pattern,
   assert.ok(await page.locator("pre.diagram").count() > 0);
 });
 
+// tableProblems runs in a page. It returns the cells that are off the screen, that have lost their heading, or that
+// break a word of code although the page has room for it.
+function tableProblems() {
+  const problems = [];
+  for (const cell of document.querySelectorAll(".md-content td:not(:empty)")) {
+    const report = (problem) => problems.push(`${problem}: ${cell.textContent.slice(0, 40)}`);
+    const table = cell.closest("table");
+    const content = document.createRange();
+    content.selectNodeContents(cell);
+    if ([cell, content].some((part) => part.getBoundingClientRect().right > innerWidth)) {
+      report("off the screen");
+    }
+
+    const heading = table.rows[0].cells[cell.cellIndex];
+    const label = getComputedStyle(cell, "::before").content.replaceAll("\\", "");
+    if (!heading.checkVisibility() && !label.includes(heading.textContent)) {
+      report("no heading");
+    }
+
+    for (const { firstChild: text } of cell.querySelectorAll("code")) {
+      for (const word of text.textContent.matchAll(/\b\w{2,20}\b/g)) {
+        content.setStart(text, word.index);
+        content.setEnd(text, word.index + word[0].length);
+        if (content.getClientRects().length > 1 && cell.offsetWidth < table.offsetWidth / 2) {
+          report(`${word[0]} is broken`);
+        }
+      }
+    }
+  }
+  return problems;
+}
+
+test("on a small phone, every table fits the screen, and on a laptop it keeps its columns", async (t) => {
+  const page = await open(t, 360, 740);
+  const names = pagesIn(root).filter((name) => fs.readFileSync(name, "utf8").includes("<table"));
+  assert.ok(names.length > 0);
+  const problems = [];
+  const rendered = () => page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))");
+  for (const name of names) {
+    await page.setViewportSize({ width: 360, height: 740 });
+    await page.goto(path.relative(root, name));
+    await page.locator(".md-content details").evaluateAll((all) => all.forEach((folded) => folded.open = true));
+    await rendered();
+    problems.push(...(await page.evaluate(tableProblems)).map((problem) => `${name}: ${problem}`));
+
+    await page.setViewportSize({ width: devices.laptop[0], height: devices.laptop[1] });
+    await rendered();
+    const hidden = await page.locator(".md-content thead:not(:visible)").allTextContents();
+    problems.push(...hidden.map((headings) => `${name}: no columns on a laptop: ${headings}`));
+  }
+  assert.deepEqual(problems, []);
+});
+
 test("a copy button copies neither the prompt nor the output", async (t) => {
   const page = await open(t, 1280, 900);
   await page.context().grantPermissions(["clipboard-read"]);
