@@ -222,7 +222,7 @@ for (const [device, size] of Object.entries(devices)) {
   test(`on a ${device}, a search finds a lab by its explanation, and its page leads on`, async (t) => {
     const page = await open(t, ...size);
     await page.goto("");
-    await page.locator("header .md-search__button:visible, header label[for=__search]:visible").first().click();
+    await page.getByRole("banner").getByRole("button", { name: "Search" }).click();
     await page.getByPlaceholder("Search").pressSequentially("MapReduce", { delay: 30 });
     await page.locator("a[href*='reduce-count/guide']:has(mark)").first().click();
     await page.waitForURL(/reduce-count/);
@@ -338,7 +338,7 @@ for (const [device, [width, height]] of Object.entries(devices)) {
     await page.keyboard.press("Enter");
     await shows("light");
     if (device === "phone") {
-      await page.locator("header label[for=__drawer]").click();
+      await page.getByRole("banner").getByRole("button", { name: "Navigation" }).click();
     }
     const source = page.locator(".site-source:visible").first();
     await source.click({ trial: true });
