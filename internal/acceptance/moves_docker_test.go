@@ -33,6 +33,7 @@ const (
 	moveLasts   = 3 * time.Second  // longer than most of the labs' timeouts
 	recoverIn   = 90 * time.Second // a balancer without a probe keeps a removed replica for a minute
 	startWithin = time.Minute
+	draining    = 15 * time.Second // the queue in retry-storm holds ten seconds of work whose callers have left
 )
 
 // TestEveryLabSurvivesTheObviousMoves doubles each lab's rate, adds and removes a replica of each service that has
@@ -161,7 +162,7 @@ func (p *freePlay) relieve() {
 			return l.Requests != nil && l.Requests.Waiting > 0
 		})
 	})
-	require.NoError(p.t, p.seen.SleepUntil(p.t.Context(), time.Now().Add(moveLasts))) // abandoned work is still queued
+	require.NoError(p.t, p.seen.SleepUntil(p.t.Context(), time.Now().Add(draining)))
 	p.run("traffic", "set", p.name, "--resume")
 }
 
