@@ -72,4 +72,8 @@ cases:
       twemproxy could not connect to cache-2 either. That only turned hits into misses, which cost 30 ms if the link to the store is healthy.
     sign:
       text: A lookup that fails in the cache costs almost no time. Compare the requests to the store; some take the usual 30 ms, and others many times as long.
-      expect: ["p90{from=app,to=store} > 300ms", "errors{from=app,to=store} < 60%", "nodes_ready{node=store} == 1"]
+      expect:
+        - p90{from=app,to=store} > 300ms
+        - errors{from=app,to=store} < 60%
+        - nodes_ready{node=store} == 1
+        - errors{from=app,to=twemproxy} < 60% # without its whole cache, the store would be slow too

@@ -14,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/api/validate/content"
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/ddsctl/ddsctl/labs"
@@ -123,12 +124,12 @@ func valid(t *testing.T, text []byte, lab *labs.Lab) {
 		require.False(t, names[kind+" "+about.GetName()], "%s %s is there twice", kind, about.GetName())
 		names[kind+" "+about.GetName()] = true
 		for key, value := range about.GetLabels() {
-			require.Empty(t, validation.IsQualifiedName(key))
-			require.Empty(t, validation.IsValidLabelValue(value))
+			require.Empty(t, content.IsLabelKey(key))
+			require.Empty(t, content.IsLabelValue(value))
 		}
 		switch o := object.(type) {
 		case *appsv1.StatefulSet:
-			require.Empty(t, validation.IsValidLabelValue(o.Name+"-0123456789"), "the label of its revision")
+			require.Empty(t, content.IsLabelValue(o.Name+"-0123456789"), "the label of its revision")
 		case *corev1.ConfigMap:
 			for key := range o.Data {
 				require.Empty(t, validation.IsConfigMapKey(key))
@@ -150,7 +151,7 @@ func valid(t *testing.T, text []byte, lab *labs.Lab) {
 		if pod, claims, ok := template(object); ok {
 			pods = append(pods, pod.Labels)
 			for key := range pod.Labels {
-				require.Empty(t, validation.IsQualifiedName(key))
+				require.Empty(t, content.IsLabelKey(key))
 			}
 			mounted(t, pod.Spec, claims)
 			for _, c := range pod.Spec.Containers {
