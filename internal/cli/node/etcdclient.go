@@ -50,7 +50,7 @@ type etcdRequest func(ctx context.Context, c *etcdclient.Client, args []string) 
 
 // command returns a command that takes count arguments and sends a single request to the cluster.
 func (o *etcdClientOptions) command(use, short string, count int, ask etcdRequest) *cobra.Command {
-	return &cobra.Command{Use: use, Short: short, Args: command.Positional(cobra.ExactArgs(count)), RunE: func(cmd *cobra.Command, args []string) (err error) {
+	run := func(cmd *cobra.Command, args []string) (err error) {
 		client, err := etcdclient.Connect(o.endpoints)
 		if err != nil {
 			return err
@@ -62,7 +62,8 @@ func (o *etcdClientOptions) command(use, short string, count int, ask etcdReques
 		}
 		defer cancel()
 		return ask(ctx, client, args)
-	}}
+	}
+	return &cobra.Command{Use: use, Short: short, Args: command.Positional(cobra.ExactArgs(count)), RunE: run}
 }
 
 func (o *etcdClientOptions) get(con *console.Console) *cobra.Command {
@@ -70,7 +71,8 @@ func (o *etcdClientOptions) get(con *console.Console) *cobra.Command {
 	consistency := "l"
 	ask := func(ctx context.Context, c *etcdclient.Client, args []string) error {
 		if options.Serializable = consistency == "s"; !options.Serializable && consistency != "l" {
-			return exit.Usagef("unknown consistency: --consistency %s: use l (linearizable) or s (serializable)", consistency)
+			return exit.Usagef("unknown consistency: --consistency %s: use l (linearizable) or s (serializable)",
+				consistency)
 		}
 		return c.Get(ctx, con.Stdout, args[0], options)
 	}
@@ -79,7 +81,8 @@ func (o *etcdClientOptions) get(con *console.Console) *cobra.Command {
 	cmd.Flags().BoolVar(&options.ValueOnly, "print-value-only", false, "print values only")
 	cmd.Flags().BoolVar(&options.KeysOnly, "keys-only", false, "print keys only")
 	cmd.Flags().BoolVar(&options.Metric, "metric", false, "print the first line of each value as a Prometheus metric")
-	cmd.Flags().StringVar(&consistency, "consistency", consistency, "l: what the cluster agrees on; s: what this member has")
+	cmd.Flags().StringVar(&consistency, "consistency", consistency,
+		"l: what the cluster agrees on; s: what this member has")
 	return cmd
 }
 

@@ -45,7 +45,8 @@ func TestEachGuideShowsItsOwnFiguresAndLinksToTheEntriesThatListIt(t *testing.T)
 	for _, lab := range catalogue(t) {
 		guide := read(t, guideFile(lab))
 		assert.Regexp(t, `(?s)\n!\[Without [^\n]+\.svg\)\n`+
-			`(!\[Gain [^\n]+-bars\.svg\)\n.*These figures come from|.*To compare the designs yourself)`, guide, lab.Slug)
+			`(!\[Gain [^\n]+-bars\.svg\)\n.*These figures come from|.*To compare the designs yourself)`,
+			guide, lab.Slug)
 		assert.Contains(t, guide, "`ddsctl experiment "+lab.Slug+" ")
 
 		listed := regexp.MustCompile(`\*\*Labs?:\*\* .*\[` + lab.Slug + `\]`)
