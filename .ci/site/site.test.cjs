@@ -378,6 +378,8 @@ test("on a small phone, each guide has its whole diagram, a link to its pattern,
   assert.ok(await page.locator("pre.diagram").count() > 0);
 });
 
+/* global document, innerWidth, getComputedStyle */
+
 // tableProblems runs in a page. It returns the cells that are off the screen, that have lost their heading, or that
 // break a word of code although the page has room for it.
 function tableProblems() {

@@ -23,12 +23,12 @@ cases:
   - seed: 40
     level: medium
     prepare:
-      - traffic: {workload: readers, rate: 140}
+      - traffic: {workload: readers, rate: 60} # the store can serve all of these, so only the cut link hurts
     fault: [cut, app->twemproxy]
     alike: [twemproxy cut]
     cause: >-
       No packet from app reached twemproxy. Every lookup waited for its timeout before app fetched the page from the store. All shards
-      are behind that one proxy, so the store got all 140 requests per second. It can handle 100: the requests queued up, and the rest failed.
+      are behind that one proxy, so the store got all 60 requests per second. At more than 100, it would have been overloaded too.
     sign:
       text: twemproxy is ready, but app's lookups get no response, and the shards have nothing to do.
       expect: ["errors{from=app,to=twemproxy} > 80%", "nodes_ready{node=twemproxy} == 1"]
