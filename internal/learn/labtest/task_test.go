@@ -23,7 +23,7 @@ func TestAWrongSolutionMustFailAtItsCheckAndLeaveNoEdits(t *testing.T) {
 	}
 	type wrong = labs.WrongSolution
 	for want, mistake := range map[string]wrong{
-		`^holds: it is polite: PONG$`:    {Fails: "polite", Edits: edit("silence", "PONG")},
+		`^holds: it is polite: PONG$`:               {Fails: "polite", Edits: edit("silence", "PONG")},
 		`^fails: it passes all checks$`:             {Fails: "polite", Edits: edit("silence", "PONG please")},
 		`^fails: .*not at .*polite":\nit responds:`: {Fails: "polite", Edits: edit("silence", "please")},
 		`^fails: "rude" is in the text of 0 checks`: {Fails: "rude", Edits: edit("silence", "PONG")},
