@@ -22,7 +22,7 @@ func (p *page) diagram(ctx context.Context, of labVariant, axis, text string) (s
 }
 
 // system reads a diagram, and fails unless the lab runs each of its parts, and those in a frame on one machine. A part
-// that stands for several containers gets their number.
+// that represents several containers gets their number.
 func (p *page) system(ctx context.Context, of labVariant, diagram string) (sketch.System, error) {
 	lab, err := p.open(ctx, of.slug, of.variant)
 	if err != nil {
@@ -53,7 +53,7 @@ func (p *page) system(ctx context.Context, of labVariant, diagram string) (sketc
 	return system, nil
 }
 
-// allClients stands for the traffic of any lab.
+// allClients is the name that a diagram can use for the traffic of any lab.
 const allClients = "users"
 
 // nodeNumber matches the end of a name such as leaf-3.

@@ -137,7 +137,7 @@ func (c Comparison) panels() []panel {
 type bar struct {
 	label, text string
 	length      float64
-	// hasWhole is true if the available space stands for a total, or for 100 %.
+	// hasWhole is true if a full bar represents a total, or 100 %.
 	hasWhole bool
 }
 
