@@ -12,7 +12,7 @@ many=20
 
 explain Labs "\`lab up\` and \`lab down\` are compared with \`docker compose up --detach --wait\` and \`down --volumes\`, on the same Compose file, \
 with the images present. sharded-redis has four containers, and its proxy waits for three shards. Compose waits for the engine's health checks, which run once per second; ddsctl runs the checks itself. \
-The $many containers are Redis servers without health checks. ddsctl also starts and stops two helper containers."
+The row with $many containers starts Redis servers without health checks. ddsctl also starts and stops two helper containers."
 measure up/sharded "start the lab sharded-redis" s less
 measure down "remove it" s less
 measure up/many "start $many containers" s less
