@@ -41,7 +41,9 @@ func TestOnlyASolutionThatHelpsGetsTheConclusion(t *testing.T) {
 			control, measured(outage, Solution, 0),
 		},
 		`300 +the control, recorded *\n.*\n +your solution +0 of 1,000 +better`: {measured(outage, Solution, 0)},
-		`390 +no clear difference *\n▶ This single measurement has not`:         {control, measured(outage, Solution, 390)},
+		`390 +no clear difference *\n▶ This single measurement has not`: {
+			control, measured(outage, Solution, 390),
+		},
 		`your solution +no result: skipped *\n▶ This measurement has no`:        {control, skipped},
 		`your solution +measuring *\n▶ Your solution is being`:                  {control, {Design: Solution}},
 	} {
