@@ -85,7 +85,7 @@ func startFreePlay(t *testing.T, slug string) *freePlay {
 	var watcher sync.WaitGroup
 	watcher.Go(func() {
 		_, _ = p.watch(func(all []telemetry.Snapshot) bool { // if it ends early, the next wait fails
-			p.seen.Add(withContendersAsOne(all[len(all)-1]))
+			p.seen.Add(all[len(all)-1])
 			return stopped.Load()
 		})
 	})
@@ -103,26 +103,10 @@ func startFreePlay(t *testing.T, slug string) *freePlay {
 	return p
 }
 
-// contender is the role of nodes that compete for one job.
-const contender = "contender"
-
-// withContendersAsOne makes them one service, because a lab has recovered whichever of them does the job afterwards.
-func withContendersAsOne(s telemetry.Snapshot) telemetry.Snapshot {
-	for i, n := range s.Nodes {
-		if n.Role == contender {
-			s.Nodes[i].Service = contender
-		}
-	}
-	return s
-}
-
 // services returns the names of the running nodes by service.
 func (p *freePlay) services() map[string][]string {
 	services := map[string][]string{}
 	for _, n := range p.seen.Last().Nodes {
-		if n.Role == contender {
-			n.Service = n.Name
-		}
 		if n.Phase == engine.PhaseRunning && n.Service != helper.ClientService {
 			services[n.Service] = append(services[n.Service], n.Name)
 		}

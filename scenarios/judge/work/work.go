@@ -20,9 +20,10 @@ import (
 
 // The roles in lab.yaml that change what is expected of a node.
 const (
-	roleClient   = "client"
-	roleOptional = "optional" // its callers may do without it
-	roleCache    = "cache"    // it calls less and less as it warms up
+	roleClient    = "client"
+	roleOptional  = "optional"  // its callers may do without it
+	roleCache     = "cache"     // it calls less and less as it warms up
+	roleContender = "contender" // it competes with others for one job, and any of them may get it
 )
 
 const (
@@ -50,7 +51,7 @@ func poolOf(n telemetry.Node) pool {
 	return pool{kind: n.Kind, role: n.Role}
 }
 
-// dependency is a service with a pool that it calls.
+// dependency is a caller with a pool that it calls.
 type dependency struct {
 	from string
 	to   pool
@@ -71,7 +72,7 @@ func (c calls) name() string { return strings.Join(c.services, ", ") }
 type period struct {
 	length int // the number of Snapshots
 	calls  map[dependency]calls
-	called map[string]bool // the services that have answered other nodes
+	called map[string]bool // the callers that have answered other nodes
 	users  float64         // the requests of the users to the pool that gets most of them
 }
 
@@ -84,6 +85,14 @@ func nodesOf(s telemetry.Snapshot) map[string]telemetry.Node {
 }
 
 func serviceOf(n telemetry.Node) string { return cmp.Or(n.Service, n.Name) }
+
+// callerOf returns the name for the calls of a node. The replicas of a service share one, and so do all contenders.
+func callerOf(n telemetry.Node) string {
+	if n.Role == roleContender {
+		return "the owner"
+	}
+	return serviceOf(n)
+}
 
 func periodOf(snapshots []telemetry.Snapshot) period {
 	p := period{length: len(snapshots), calls: map[dependency]calls{}, called: map[string]bool{}}
@@ -98,14 +107,14 @@ func periodOf(snapshots []telemetry.Snapshot) period {
 				continue
 			}
 
-			p.called[serviceOf(to)] = p.called[serviceOf(to)] || isAnswered
+			p.called[callerOf(to)] = p.called[callerOf(to)] || isAnswered
 			if from.Role == roleClient {
 				users[poolOf(to)] += float64(latest.Ended)
 				p.users = max(p.users, users[poolOf(to)])
 				continue
 			}
 
-			d := dependency{serviceOf(from), poolOf(to)}
+			d := dependency{callerOf(from), poolOf(to)}
 			c := p.calls[d].plus(from, to, latest)
 			if isAnswered && !slices.Contains(c.answered, i) {
 				c.answered = append(c.answered, i)
@@ -240,10 +249,10 @@ func (p period) isPolled(d dependency) bool {
 	return !p.called[d.from] && len(answered) >= minPolls && !slices.Contains(used[:], false)
 }
 
-// hasCompleted reports whether a service has ended its job in some Snapshots.
-func hasCompleted(snapshots []telemetry.Snapshot, service string) bool {
+// hasCompleted reports whether a caller has ended its job in some Snapshots.
+func hasCompleted(snapshots []telemetry.Snapshot, caller string) bool {
 	return len(snapshots) > 0 && slices.ContainsFunc(snapshots[len(snapshots)-1].Nodes, func(n telemetry.Node) bool {
-		return serviceOf(n) == service && n.Health == telemetry.HealthCompleted
+		return callerOf(n) == caller && n.Health == telemetry.HealthCompleted
 	})
 }
 

@@ -18,7 +18,7 @@ func shop(counted links, down ...string) []telemetry.Snapshot {
 	for _, line := range []string{
 		"client client client", "gateway tier gateway", "orders tier service", "ads tier optional",
 		"shard-1 redis shard", "shard-2 redis shard", "primary mysql primary", "standby mysql standby",
-		"edge varnish cache",
+		"edge varnish cache", "a python contender", "b python contender", "mail python worker", "sms python worker",
 	} {
 		words := strings.Fields(line)
 		n := telemetry.Node{Name: words[0], Service: words[0], Kind: words[1], Role: words[2]}
@@ -76,6 +76,21 @@ func TestTheWorkBehindTheResponsesMustBeAsInTheHealthyLab(t *testing.T) {
 	assert.NotEmpty(t, Compare(flaky(300), flaky(550)))
 	checked := healthy(links{"orders shard-1": {60}, "orders shard-2": {0, 30}})
 	assert.Empty(t, Compare(shop(healthy(nil)), shop(checked, "shard-2")), "health checks of a node that is down")
+}
+
+func TestOnlyContendersCanDoEachOthersWork(t *testing.T) {
+	calledBy := func(callers ...string) []telemetry.Snapshot {
+		all := links{}
+		for _, caller := range callers {
+			all[caller+" primary"] = [2]uint64{60}
+		}
+		return shop(all)
+	}
+
+	healthy := calledBy("a", "mail")
+	assert.Empty(t, Unanswered(healthy, calledBy("b", "mail")))
+	assert.Equal(t, "the owner no longer gets answers from primary", Unanswered(healthy, calledBy("mail")).Text)
+	assert.Equal(t, "mail no longer gets answers from primary", Unanswered(healthy, calledBy("a", "sms")).Text)
 }
 
 func TestANodeIsStalledIfNeitherItNorItsPeersServeRequests(t *testing.T) {
