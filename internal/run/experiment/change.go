@@ -85,7 +85,7 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 		same, err := before.runsLike(ctx, c.after)
 		done()
 		if err != nil || same {
-			r = c.sameResult(len(containerFiles(c.after)) > 0)
+			r = c.sameResult(len(c.after.Project.ServicesWithBuild()) > 0)
 			return err
 		}
 
@@ -133,26 +133,26 @@ func openSide(ctx context.Context, source workspace.Source, ref, name string) (*
 }
 
 // sameResult is the result for two sides that would run the same thing. Such a change does no harm. If there is no
-// change at all, the user has named the wrong revision. If the project uses no files, its code is in images that
-// another tool builds, and no change to it could show.
-func (c change) sameResult(usesFiles bool) result {
+// change at all, the user has named the wrong revision. If the project builds no image, its code may be in images that
+// another tool builds, whatever files it mounts, and no change to that code could show.
+func (c change) sameResult(buildsImages bool) result {
 	const sameness = "%s and the working tree would run the same thing. They have the same Compose settings, " +
 		"mounted files and build contexts. %sA service without \"build\" runs the same image on both sides."
-
-	if !usesFiles {
-		const advice = "No service builds or mounts your code: add \"build\" to the services that you change. "
-		return c.undecided("There is nothing to compare: " + fmt.Sprintf(sameness, c.control(), advice))
-	}
+	const nothing = "There is nothing to compare: "
+	explain := func(advice string) string { return fmt.Sprintf(sameness, c.control(), advice) }
 
 	isSameCommit := c.tree.Clean && c.tree.Commit == c.commit.Commit
-	if c.Plan.Should == rounds.NotHarm && !isSameCommit {
-		r := c.undecided("No harm: " + fmt.Sprintf(sameness, c.control(), ""))
-		r.passesUnplayed = true
-		return r
+	switch {
+	case !buildsImages && !isSameCommit:
+		return c.undecided(nothing + explain(`If your code is in an image, add "build" to its service. `))
+	case c.Plan.Should != rounds.NotHarm, isSameCommit:
+		return c.undecided(nothing +
+			explain("If you have committed the change, name an earlier revision, such as HEAD~1. "))
 	}
 
-	const advice = "If you have committed the change, name an earlier revision, such as HEAD~1. "
-	return c.undecided("There is nothing to compare: " + fmt.Sprintf(sameness, c.control(), advice))
+	r := c.undecided("No harm: " + explain(""))
+	r.passesUnplayed = true
+	return r
 }
 
 func (c change) control() string { return c.Experiment.Designs[0].Label }

@@ -131,11 +131,11 @@ func TestTheMeasurementsHaveTheInvariantsButNoSecretAndNoResponse(t *testing.T) 
 
 func TestAChangeThatRunsTheSameThingDoesNoHarm(t *testing.T) {
 	for _, want := range []struct {
-		goal      rounds.Goal
-		head      string
-		usesFiles bool
-		verdict   expect.Verdict
-		errors    string
+		goal    rounds.Goal
+		head    string
+		builds  bool
+		verdict expect.Verdict
+		errors  string
 	}{
 		{rounds.NotHarm, "9f3c2e1", true, expect.Holds, `errors="0"`},
 		{rounds.NotHarm, "9f3c2e1", false, expect.Unknown, `errors="1"`},
@@ -144,7 +144,7 @@ func TestAChangeThatRunsTheSameThingDoesNoHarm(t *testing.T) {
 	} {
 		c := change{commit: git.Revision{Commit: "26d0b08"}, tree: git.WorkingTree{Commit: want.head, Clean: true}}
 		c.Plan.Should, c.Experiment.Designs = want.goal, []format.Candidate{{Label: "main"}}
-		r := report{Experiments: []result{c.sameResult(want.usesFiles)}}
+		r := report{Experiments: []result{c.sameResult(want.builds)}}
 		r.conclude()
 
 		require.Equal(t, want.verdict, r.Verdict)
