@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"slices"
 	"strings"
 	"time"
 
@@ -200,7 +201,9 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 		}
 		t = t.now(w.Last())
 		o.Progress(Event{Trial: t, Index: index, Total: max(fit, index+1)})
+		began := w.Now()
 		outcome := e.try(ctx, t)
+		r.ClientLimit = append(r.ClientLimit, telemetry.AtClientLimit(w.Since(began))...)
 		if ctx.Err() != nil {
 			r.Untried = append(r.Untried, t)
 			continue
@@ -215,7 +218,8 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 	}
 	r.Seconds = w.Now().Sub(r.Start).Seconds()
 	r.Strain = hostload.Of(w.Since(time.Time{})).Warning()
-	r.ClientLimit = telemetry.AtClientLimit(w.Since(time.Time{}))
+	slices.Sort(r.ClientLimit)
+	r.ClientLimit = slices.Compact(r.ClientLimit)
 	r.AtRest = new(hostload.Of(e.usual))
 	r.Findings = findings(r)
 	return r, nil

@@ -39,6 +39,8 @@ type shop struct {
 	// waitsForever means that the proxy waits longer for a shard than the visitors wait for the proxy.
 	waitsForever bool
 	waited       float64 // seconds, for a processor
+	// dropsOnce means that the client drops a third of the requests in the first Snapshot with a failure.
+	dropsOnce bool
 }
 
 func (s *shop) nodes() []telemetry.Node {
@@ -96,6 +98,9 @@ func (s *shop) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, erro
 				Latency:   telemetry.Latency{Count: requests, Mean: latency, P50: latency, P90: latency, P99: latency, Max: latency},
 				Histogram: []telemetry.Bucket{{UpTo: latency, Count: requests}},
 				TotalSent: sent, TotalSucceeded: sent - failed, TotalFailed: failed}
+			if s.dropsOnce && bad > 0 {
+				t.Dropped, s.dropsOnce = t.Asked/3, false
+			}
 			if s.waitsForever {
 				t.Errors = map[string]float64{"timeout": 2 * float64(bad)}
 			}
@@ -198,6 +203,14 @@ func TestTheWeakPointsAreFoundAndNothingElse(t *testing.T) {
 			require.Nil(t, o.Recovered)
 		}
 	}
+}
+
+func TestTheLimitOfTheClientIsReportedIfOneFaultReachesIt(t *testing.T) {
+	lab := newShop()
+	require.Empty(t, explored(t, lab, Selection{}, Options{}).ClientLimit)
+
+	lab.dropsOnce = true
+	require.Equal(t, []string{"visitors"}, explored(t, lab, Selection{}, Options{}).ClientLimit)
 }
 
 func TestALabThatDoesNotRecoverIsReportedAndRestartedOnRequest(t *testing.T) {
