@@ -7,6 +7,7 @@ import (
 	"math"
 	"sync"
 	"time"
+	"unicode/utf8"
 )
 
 // header is the first line of an asciicast: https://docs.asciinema.org/manual/asciicast/v2/.
@@ -87,22 +88,9 @@ func (c *Cast) event(kind, data string) {
 
 // completeUTF8 returns the length of data without an incomplete last character.
 func completeUTF8(data []byte) int {
-	for back := 1; back <= 3 && back <= len(data); back++ {
-		b := data[len(data)-back]
-		if b < 0x80 {
-			return len(data)
-		}
-		if b >= 0xc0 { // the first byte of a character determines its length
-			need := 2
-			if b >= 0xf0 {
-				need = 4
-			} else if b >= 0xe0 {
-				need = 3
-			}
-			if back < need {
-				return len(data) - back
-			}
-			return len(data)
+	for start := len(data) - 1; start >= max(len(data)-utf8.UTFMax, 0); start-- {
+		if utf8.RuneStart(data[start]) && !utf8.FullRune(data[start:]) {
+			return start
 		}
 	}
 	return len(data)
