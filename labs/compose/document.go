@@ -20,7 +20,7 @@ func Document() string {
 	}{
 		{Supported, "Keys with limits"},
 		{Trusted, "Keys that need trust\n\nThese keys, or the values named here, reach beyond the lab. ddsctl refuses them unless you add `--trust`."},
-		{Ignored, "Ignored keys\n\nddsctl prints one warning with their lines."},
+		{Ignored, "Ignored keys\n\nThese keys have no effect. ddsctl warns once, and says where they are."},
 		{Refused, "Refused keys\n\nddsctl prints the file, the line and the reason. An empty value (`{}`, `[]`) is accepted."},
 	} {
 		fmt.Fprintf(&b, "\n## %s\n\n", section.heading)

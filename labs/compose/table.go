@@ -103,7 +103,7 @@ func serviceKeys() []Key {
 			"services.*.ports.mode"),
 		[]Key{
 			noted("services.*.attach", "`up` does not print logs; `ddsctl lab logs` prints the logs of every service"),
-			noted("services.*.pull_policy", "daily, weekly and every_DURATION mean missing"),
+			noted("services.*.pull_policy", "daily, weekly and every_DURATION are treated as missing"),
 			noted("services.*.mac_address", "needs Docker 25"), noted("services.*.umask", "needs Docker 29.8"),
 			trusted("services.*.gpus", devices),
 			trusted("services.*.volumes_from", "`container:NAME` mounts the volumes of a container outside the lab"),
@@ -255,7 +255,7 @@ func storageKeys() []Key {
 		},
 		yes("configs.*.name", "configs.*.content", "configs.*.environment", "secrets.*.name", "secrets.*.environment"),
 		[]Key{trusted("configs.*.file", inFolder), trusted("secrets.*.file", inFolder)},
-		refused("a lab must contain its own", "configs.*.external", "secrets.*.external"),
+		refused("a lab must contain its own configs and secrets", "configs.*.external", "secrets.*.external"),
 		ignored(swarmOnly, "configs.*.labels", "secrets.*.labels", "secrets.*.driver_opts"),
 		refused(swarmOnly, "configs.*.template_driver", "secrets.*.driver", "secrets.*.template_driver"),
 	)
