@@ -40,6 +40,8 @@ type Experiment struct {
 	Value string `json:"value,omitempty" yaml:"value,omitempty" names:"value"`
 	// Command is a command that prints the figure after the window. It runs in a node.
 	Command *Command `json:"command,omitempty" yaml:"command,omitempty"`
+	// Total is the measured number that a count is a part of, in the language of value, such as increase(stat:emails).
+	Total string `json:"total,omitempty" yaml:"total,omitempty" names:"value" wording:"true"`
 	// Unit is the unit of a statistic or a command's number that is no count: s, B, /s, or % for a fraction.
 	Unit string `json:"unit,omitempty" yaml:"unit,omitempty" jsonschema:"enum=s,enum=B,enum=/s,enum=%"`
 	// Better is the direction in which the figure improves: lower or higher. Default: lower.
@@ -70,6 +72,8 @@ type Price struct {
 	Value string `json:"value,omitempty" yaml:"value,omitempty" names:"value"`
 	// Command is a command that prints the figure after the window. It runs in a node.
 	Command *Command `json:"command,omitempty" yaml:"command,omitempty"`
+	// Total is the measured number that a count is a part of, in the language of value, such as increase(stat:emails).
+	Total string `json:"total,omitempty" yaml:"total,omitempty" names:"value" wording:"true"`
 	// Unit is the unit of a statistic or a command's number that is no count: s, B, /s, or % for a fraction.
 	Unit string `json:"unit,omitempty" yaml:"unit,omitempty" jsonschema:"enum=s,enum=B,enum=/s,enum=%"`
 	// Better is the direction in which the figure improves: lower or higher. Default: lower.

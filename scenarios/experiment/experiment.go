@@ -130,6 +130,8 @@ type Count struct {
 // Result is what a trial has measured.
 type Result struct {
 	Value float64 `json:"value"`
+	// Total is the measurement of the figure's total, or 0 if there is none.
+	Total float64 `json:"total,omitempty"`
 	// AtLeast is true if the value was still growing when the measurement ended.
 	AtLeast bool `json:"at_least,omitempty"`
 	// ClientLimit is true if a limit of ddsctl's client has delayed or dropped requests that the value is about.

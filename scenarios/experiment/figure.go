@@ -16,7 +16,7 @@ func PriceOf(e format.Experiment) format.Experiment {
 	price := format.Experiment{
 		Steps: e.Steps, Settle: e.Settle, Window: cmp.Or(p.Window, e.Window),
 		Figure: p.Figure, Value: p.Value, Command: p.Command, Unit: p.Unit, Better: p.Better, Noise: p.Noise,
-		Regular: p.Regular,
+		Regular: p.Regular, Total: p.Total,
 	}
 	if hasSecondPhase(e) {
 		price.Steps, price.Settle = p.Steps, p.Settle

@@ -103,6 +103,7 @@ func judgePhase(e format.Experiment, t Trial) Result {
 		r.Value, measured = value.Measure(window)
 		r.AtLeast = subjectOf(e).Peak && isRising(value, window)
 	}
+	r.Total = totalIn(e, window)
 
 	switch {
 	case !measured && e.Value != "":
@@ -197,9 +198,9 @@ func noise(e format.Experiment, r Result, delay float64) float64 {
 
 // Basis returns the Snapshots of a trial without most of what Judge does not read.
 func Basis(e format.Experiment, t Trial) (basis []telemetry.Snapshot) {
-	figures := []string{e.Value}
+	figures := []string{e.Value, e.Total}
 	if e.Price != nil {
-		figures = append(figures, e.Price.Value)
+		figures = append(figures, e.Price.Value, e.Price.Total)
 	}
 
 	for _, s := range t.Seen[max(len(period.Until(t.Seen, t.Began))-1, 0):] {

@@ -15,17 +15,31 @@ var declaredTotal = regexp.MustCompile(`, (?:out )?of (\d+)$`)
 // Name returns the name of a figure without its total, which the rows show.
 func Name(figure string) string { return declaredTotal.ReplaceAllString(figure, "") }
 
-// total returns the number that a count is a part of, or 0 if there is none. For failed requests, it is the number of
-// requests that were due. Any other figure declares it in its name.
+// totalIn measures the total that an experiment declares. It returns 0 if there is none, or if it was not measured.
+func totalIn(e format.Experiment, window expect.Run) float64 {
+	if e.Total == "" {
+		return 0
+	}
+	value, err := expect.CompileValue(e.Total)
+	if err != nil { // the linter reports it
+		return 0
+	}
+
+	total, _ := value.Measure(window)
+	return total
+}
+
+// total returns the number that a count is a part of, or 0 if there is none. A fixed total ends the figure's name.
+// Failed requests are a part of those that were due, unless another total was measured.
 func (r Result) total(e format.Experiment) float64 {
 	if UnitOf(e) != "" || r.AtLeast {
 		return 0
 	}
 
-	var total float64
+	total := r.Total
 	if found := declaredTotal.FindStringSubmatch(e.Figure); found != nil {
 		total, _ = strconv.ParseFloat(found[1], 64) // it has only digits
-	} else if subjectOf(e).Aspect == expect.AboutFailures && r.Value == float64(r.Failed) {
+	} else if total == 0 && r.countsFailures(e) {
 		total = float64(r.Requests)
 	}
 
@@ -33,6 +47,10 @@ func (r Result) total(e format.Experiment) float64 {
 		return 0
 	}
 	return total
+}
+
+func (r Result) countsFailures(e format.Experiment) bool {
+	return subjectOf(e).Aspect == expect.AboutFailures && r.Value == float64(r.Failed)
 }
 
 // Whole returns the value of a full bar: 1 for a percentage, and the total of a count. It returns 0 if the figure has

@@ -2,10 +2,12 @@ package experiment
 
 import (
 	"testing"
+	"testing/synctest"
 
 	"github.com/stretchr/testify/assert"
 
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
 func TestACountHasItsTotal(t *testing.T) {
@@ -27,6 +29,26 @@ func TestACountHasItsTotal(t *testing.T) {
 		assert.Equal(t, c.want, c.r.Text(c.e))
 	}
 	assert.Equal(t, "lost updates", Title(lost))
+}
+
+func TestATotalIsMeasuredInTheWindowOfItsCount(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e, lab, ticks := deadShard(), newShop(), 0.0
+		e.Value, e.Total = "increase(stat:duplicates)", "increase(stat:emails)"
+		e.Price = &format.Price{Value: e.Value, Total: "increase(stat:unknown)"}
+		lab.alter = func(s *telemetry.Snapshot) {
+			ticks++
+			s.Nodes[0].Stats = map[string]float64{"duplicates": ticks, "emails": 5 * ticks}
+		}
+
+		trial := lab.try(t, Order{Experiment: e}, nil) // its window has 20 Snapshots
+		assert.Equal(t, "19 of 95", trial.Text(e))
+		assert.InDelta(t, 95, trial.Whole(e), 0)
+		assert.Equal(t, "19", trial.Price.Text(PriceOf(e)), "its total was not measured")
+
+		trial.Seen = Basis(e, trial)
+		assert.Equal(t, "19 of 95", Judge(e, trial).Text(e), "a recording keeps the total")
+	})
 }
 
 func TestAFullBarIsTheTotalOfItsOwnRow(t *testing.T) {

@@ -230,13 +230,16 @@ var (
 	newest  = prometheus.NewDesc("vault_token", "Highest token seen.", nil, nil)
 	gap     = prometheus.NewDesc("vault_gap_ms", "How long the vault was unused at the last change of owners.", nil, nil)
 
+	// A lab's statistics only have the rate of a counter.
+	accepted = prometheus.NewDesc("vault_accepted", "Accepted uses, including the stale ones.", nil, nil)
+
 	lastUse = prometheus.NewDesc("vault_last_use_seconds",
 		"Age of the last use with each outcome: current, stale or refused.", []string{"outcome", "owner"}, nil)
 )
 
 // Describe implements prometheus.Collector.
 func (c *collector) Describe(to chan<- *prometheus.Desc) {
-	for _, d := range []*prometheus.Desc{uses, stale, refused, newest, gap, lastUse} {
+	for _, d := range []*prometheus.Desc{uses, accepted, stale, refused, newest, gap, lastUse} {
 		to <- d
 	}
 }
@@ -245,7 +248,10 @@ func (c *collector) Describe(to chan<- *prometheus.Desc) {
 func (c *collector) Collect(to chan<- prometheus.Metric) {
 	s := (*Vault)(c).Summary()
 	to <- prometheus.MustNewConstMetric(uses, prometheus.CounterValue, float64(s.Uses))
-	for d, value := range map[*prometheus.Desc]float64{stale: float64(s.Stale), refused: float64(s.Refused), newest: float64(s.Newest), gap: s.Gap} {
+	for d, value := range map[*prometheus.Desc]float64{
+		accepted: float64(s.Uses), stale: float64(s.Stale), refused: float64(s.Refused), newest: float64(s.Newest),
+		gap: s.Gap,
+	} {
 		to <- prometheus.MustNewConstMetric(d, prometheus.GaugeValue, value)
 	}
 	now := c.options.Now()

@@ -120,6 +120,7 @@ func TestItIsUsedOverHTTP(t *testing.T) {
 		{http.MethodGet, "/owners", 200, `"refused": 1`},
 		{http.MethodGet, "/history", 200, `"f":"acquire"`},
 		{http.MethodGet, "/metrics", 200, "vault_refused 1"},
+		{http.MethodGet, "/metrics", 200, "vault_accepted 1"},
 		{http.MethodPost, "/reset", 200, "ok"},
 		{http.MethodGet, "/owners", 200, `"newest_token": 9`},
 		{http.MethodGet, "/healthz", 200, "ok"},

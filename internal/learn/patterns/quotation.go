@@ -149,10 +149,10 @@ func (q *quotation) Price() (string, error) { return q.price(q.design) }
 func (q *quotation) ControlPrice() (string, error) { return q.price(q.control) }
 
 // Second returns the design's second figure, if that is not its price.
-func (q *quotation) Second() string { return q.second(q.design) }
+func (q *quotation) Second() (string, error) { return q.second(q.design) }
 
 // ControlSecond returns the control's second figure.
-func (q *quotation) ControlSecond() string { return q.second(q.control) }
+func (q *quotation) ControlSecond() (string, error) { return q.second(q.control) }
 
 // Table returns both rows as a Markdown table.
 func (q *quotation) Table() (string, error) {
@@ -176,11 +176,14 @@ func (q *quotation) price(s side) (string, error) {
 	if err := q.checkPrice(); err != nil {
 		return "", err
 	}
-	return q.second(s), nil
+	return q.second(s)
 }
 
-func (q *quotation) second(s side) string {
-	return "**" + s.trial.Price.Text(experiment.PriceOf(q.experiment)) + "**"
+func (q *quotation) second(s side) (string, error) {
+	if !q.verdict.HasPrice {
+		return "", fmt.Errorf("%s of %s has no second figure", q.experiment.Name, q.lab.Slug)
+	}
+	return "**" + s.trial.Price.Text(experiment.PriceOf(q.experiment)) + "**", nil
 }
 
 // checkSaving fails unless the design is clearly better than the control in the second figure.

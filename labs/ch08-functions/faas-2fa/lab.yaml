@@ -109,10 +109,11 @@ experiments:
     window: 8s
     figure: duplicate messages
     value: increase(stat:ledger_duplicates{node=sms})
+    total: increase(stat:ledger_records{node=sms})
     must: # with a key alone, a retry replaces the code in the only message
       - {expect: "increase(stat:event_dead{node=phones}) < 3", otherwise: users get codes that do not work}
     price: # without retries, there are no duplicates either
-      figure: logins lost in an outage
+      figure: lost in an outage, of 20
       steps:
         - traffic: {workload: logins, rate: 0}
       window: 1s

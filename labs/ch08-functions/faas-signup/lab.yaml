@@ -107,7 +107,7 @@ experiments:
     figure: new dead letters
     value: increase(stat:event_dead{node=functions})
     price:
-      figure: emails that lack a name
+      figure: nameless emails, of 30
       command:
         node: functions
         run:

@@ -55,6 +55,7 @@ experiments:
     window: 7s
     figure: uses by a stale owner
     value: increase(stat:vault_stale{node=vault})
+    total: increase(stat:vault_accepted{node=vault})
     price:
       figure: useful work in outages
       value: stat:vault_uses_total_per_second{node=vault}

@@ -84,6 +84,7 @@ experiments:
     window: 8s
     figure: choices undone by an older one
     value: increase(stat:ledger_back{node=accounts})
+    total: increase(stat:ledger_records{node=accounts})
     must:
       - {expect: "rate{from=profiles,to=accounts} > 20/s", otherwise: choices are not stored}
     price_in_words: One very active user is limited to one consumer, and delays the others on that partition.
@@ -108,6 +109,7 @@ experiments:
     window: 8s
     figure: duplicate emails
     value: increase(stat:ledger_duplicates{node=mail})
+    total: increase(stat:ledger_records{node=mail})
     price:
       figure: users who get an email
       value: increase(stat:ledger_distinct{node=mail})

@@ -92,6 +92,7 @@ experiments:
     window: 16s
     figure: images deleted uncounted
     value: increase(stat:join_partial{node=join})
+    total: increase(stat:join_joins{node=join})
     noise: 1 # the number of images per shard is fixed
     price:
       figure: time an original is kept

@@ -63,6 +63,7 @@ experiments:
     window: 9s
     figure: reports with a wrong total
     value: increase(stat:join_partial{node=join})
+    total: increase(stat:join_joins{node=join})
     noise: 3 # orders arrive at a constant rate
     price:
       figure: longest wait for a report
@@ -89,6 +90,7 @@ experiments:
     window: 6s
     figure: complete reports
     value: increase(stat:join_whole{node=join})
+    total: increase(stat:join_joins{node=join})
     better: higher
     noise: 3 # orders arrive at a constant rate
     price_in_words: A backup task needs a second machine, whose work is wasted on a good day.
