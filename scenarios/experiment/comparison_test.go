@@ -44,8 +44,8 @@ func TestOnlyASolutionThatHelpsGetsTheConclusion(t *testing.T) {
 		`390 +no clear difference *\n▶ This single measurement has not`: {
 			control, measured(outage, Solution, 390),
 		},
-		`your solution +no result: skipped *\n▶ This measurement has no`:        {control, skipped},
-		`your solution +measuring *\n▶ Your solution is being`:                  {control, {Design: Solution}},
+		`your solution +no result: skipped *\n▶ This measurement has no`: {control, skipped},
+		`your solution +measuring *\n▶ Your solution is being`:           {control, {Design: Solution}},
 	} {
 		c := recordedOutage()
 		c.Subject, c.Measured = Solution, trials
