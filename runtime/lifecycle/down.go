@@ -41,6 +41,9 @@ const (
 	// if many containers leave together. It then refuses to remove the empty network until it is restarted:
 	// https://github.com/moby/moby/issues/42119. A low number makes that rarer, but cannot rule it out.
 	fewLeavers = 4
+	// privateLeavers applies to a private copy on such an engine. An experiment removes up to 24 copies, and loses its
+	// verdict if one of their networks stays.
+	privateLeavers = 1
 )
 
 // rounds is how often Down checks again for objects that appeared while it was working.
@@ -103,7 +106,7 @@ func (l *Lifecycle) Down(ctx context.Context, project string, options DownOption
 		run := newRun(l, p, report)
 		run.goOn = true
 		if l.options.Workers == 0 {
-			run.workers = make(chan struct{}, l.leavers(ctx))
+			run.workers = make(chan struct{}, l.leavers(ctx, options.Private))
 		}
 		err = run.all(ctx)
 		result.Warnings = append(result.Warnings, run.unmountedVolumes()...)
@@ -145,18 +148,28 @@ func helpersOf(state engine.State) engine.State {
 	}
 }
 
-// leavers returns how many containers may be removed concurrently. It returns fewLeavers for an unknown engine.
-func (l *Lifecycle) leavers(ctx context.Context) int {
+// leavers returns how many containers may be removed concurrently.
+func (l *Lifecycle) leavers(ctx context.Context, isPrivate bool) int {
+	switch {
+	case !l.mayMiscount(ctx):
+		return max(manyLeavers, defaultWorkers())
+	case isPrivate:
+		return privateLeavers
+	}
+	return fewLeavers
+}
+
+// mayMiscount reports whether the engine counts the endpoints of networks, or is unknown.
+func (l *Lifecycle) mayMiscount(ctx context.Context) bool {
 	described, ok := l.engine.(interface {
 		Info(ctx context.Context) (engine.Info, error)
 	})
 	if !ok {
-		return fewLeavers
+		return true
 	}
-	if info, err := described.Info(ctx); err != nil || countsEndpoints(info) {
-		return fewLeavers
-	}
-	return max(manyLeavers, defaultWorkers())
+
+	info, err := described.Info(ctx)
+	return err != nil || countsEndpoints(info)
 }
 
 // countsEndpoints reports whether the engine is Docker before 28.1, or of an unknown version.

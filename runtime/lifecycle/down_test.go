@@ -89,3 +89,19 @@ func TestFewContainersLeaveTogetherIfDockerMayMiscountThem(t *testing.T) {
 		})
 	}
 }
+
+func TestTheContainersOfAPrivateCopyLeaveOneByOneIfDockerMayMiscountThem(t *testing.T) {
+	for version, oneByOne := range map[string]bool{"20.10.24+dfsg1": true, "28.1.0": false} {
+		l, sandbox := sixteenIn(t, engine.Info{Name: "docker", Version: version})
+		sandbox.SetIntercept(func(_ context.Context, call fake.Call) (before, after error) {
+			if strings.HasPrefix(call.Name, "stop ") {
+				time.Sleep(20 * time.Millisecond) // lets more calls begin than are allowed
+			}
+			return nil, nil
+		})
+
+		_, err := l.Down(t.Context(), "lab", lifecycle.DownOptions{Private: true}, nil)
+		require.NoError(t, err)
+		require.Equal(t, oneByOne, sandbox.Peak() == 1, version)
+	}
+}
