@@ -28,20 +28,21 @@ func hasSecondPhase(e format.Experiment) bool { return e.Price != nil && len(e.P
 
 // subjectOf returns what an experiment's figure is about. That of a command is about the lab.
 func subjectOf(e format.Experiment) expect.Subject {
-	value, isValue := valueOf(e)
+	value, isValue := valueOf(e.Value)
 	if !isValue {
 		return expect.Subject{}
 	}
 	return value.Subject()
 }
 
-// valueOf returns false for the figure of a command, without the costly search for a typing mistake.
-func valueOf(e format.Experiment) (expect.Value, bool) {
-	if e.Value == "" {
+// valueOf compiles a value or a total. It returns false for a wrong one, which the linter reports, and for an absent
+// one, without the costly search for a typing mistake.
+func valueOf(text string) (expect.Value, bool) {
+	if text == "" {
 		return expect.Value{}, false
 	}
 
-	value, err := expect.CompileValue(e.Value)
+	value, err := expect.CompileValue(text)
 	return value, err == nil
 }
 
@@ -55,7 +56,7 @@ var units = map[expect.Dimension]string{
 
 // UnitOf returns the base unit of an experiment's figure. It is "" for a count.
 func UnitOf(e format.Experiment) string {
-	if value, isValue := valueOf(e); isValue && units[value.Dimension()] != "" {
+	if value, isValue := valueOf(e.Value); isValue && units[value.Dimension()] != "" {
 		return units[value.Dimension()]
 	}
 	return e.Unit

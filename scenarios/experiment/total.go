@@ -17,11 +17,8 @@ func Name(figure string) string { return declaredTotal.ReplaceAllString(figure, 
 
 // totalIn measures the total that an experiment declares. It returns 0 if there is none, or if it was not measured.
 func totalIn(e format.Experiment, window expect.Run) float64 {
-	if e.Total == "" {
-		return 0
-	}
-	value, err := expect.CompileValue(e.Total)
-	if err != nil { // the linter reports it
+	value, isDeclared := valueOf(e.Total)
+	if !isDeclared {
 		return 0
 	}
 
