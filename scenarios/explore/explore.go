@@ -201,9 +201,7 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 		}
 		t = t.now(w.Last())
 		o.Progress(Event{Trial: t, Index: index, Total: max(fit, index+1)})
-		began := w.Now()
 		outcome := e.try(ctx, t)
-		r.ClientLimit = append(r.ClientLimit, telemetry.AtClientLimit(w.Since(began))...)
 		if ctx.Err() != nil {
 			r.Untried = append(r.Untried, t)
 			continue
@@ -218,8 +216,7 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 	}
 	r.Seconds = w.Now().Sub(r.Start).Seconds()
 	r.Strain = hostload.Of(w.Since(time.Time{})).Warning()
-	slices.Sort(r.ClientLimit)
-	r.ClientLimit = slices.Compact(r.ClientLimit)
+	r.ClientLimit = slices.Compact(slices.Sorted(slices.Values(e.atClientLimit)))
 	r.AtRest = new(hostload.Of(e.usual))
 	r.Findings = findings(r)
 	return r, nil
@@ -287,9 +284,10 @@ type explorer struct {
 	steady   time.Time            // since when no fault has affected the lab
 	ledger   invariant.Ledger
 
-	brokenBefore []Violation // at rest
-	earlier      []string    // the nodes of the latest fault on another target
-	current      Trial
+	brokenBefore  []Violation // at rest
+	atClientLimit []string    // the workloads that reached a limit of the client, once for each try
+	earlier       []string    // the nodes of the latest fault on another target
+	current       Trial
 }
 
 // whyFailing returns what is known about the requests that fail at rest, and where to look further.

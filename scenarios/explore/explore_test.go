@@ -39,8 +39,8 @@ type shop struct {
 	// waitsForever means that the proxy waits longer for a shard than the visitors wait for the proxy.
 	waitsForever bool
 	waited       float64 // seconds, for a processor
-	// dropsOnce means that the client drops a third of the requests in the first Snapshot with a failure.
-	dropsOnce bool
+	// dropsDuring is the number of the injection during which the client drops a third of the requests, or 0.
+	dropsDuring int
 }
 
 func (s *shop) nodes() []telemetry.Node {
@@ -80,6 +80,12 @@ func (s *shop) harm() (errors, latency float64) {
 	return errors, latency
 }
 
+func (s *shop) isDropping() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.number == s.dropsDuring
+}
+
 func (s *shop) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
 	return func(yield func(telemetry.Snapshot, error) bool) {
 		var sent, failed uint64
@@ -98,8 +104,8 @@ func (s *shop) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, erro
 				Latency:   telemetry.Latency{Count: requests, Mean: latency, P50: latency, P90: latency, P99: latency, Max: latency},
 				Histogram: []telemetry.Bucket{{UpTo: latency, Count: requests}},
 				TotalSent: sent, TotalSucceeded: sent - failed, TotalFailed: failed}
-			if s.dropsOnce && bad > 0 {
-				t.Dropped, s.dropsOnce = t.Asked/3, false
+			if bad > 0 && s.isDropping() {
+				t.Dropped = t.Asked / 3
 			}
 			if s.waitsForever {
 				t.Errors = map[string]float64{"timeout": 2 * float64(bad)}
@@ -206,11 +212,14 @@ func TestTheWeakPointsAreFoundAndNothingElse(t *testing.T) {
 }
 
 func TestTheLimitOfTheClientIsReportedIfOneFaultReachesIt(t *testing.T) {
-	lab := newShop()
-	require.Empty(t, explored(t, lab, Selection{}, Options{}).ClientLimit)
+	kills := Selection{Only: []string{"kill"}}
+	require.Empty(t, explored(t, newShop(), kills, Options{}).ClientLimit)
 
-	lab.dropsOnce = true
-	require.Equal(t, []string{"visitors"}, explored(t, lab, Selection{}, Options{}).ClientLimit)
+	for injection, name := range map[int]string{1: "the first try", 2: "its repetition"} {
+		lab := newShop()
+		lab.dropsDuring = injection
+		require.Equal(t, []string{"visitors"}, explored(t, lab, kills, Options{}).ClientLimit, name)
+	}
 }
 
 func TestALabThatDoesNotRecoverIsReportedAndRestartedOnRequest(t *testing.T) {

@@ -138,6 +138,7 @@ func (e *explorer) try(ctx context.Context, t Trial) (o Outcome) {
 	begin := e.watcher.Now()
 	e.noteHealthy(begin)
 	defer func() { // after an interruption, too
+		e.atClientLimit = append(e.atClientLimit, telemetry.AtClientLimit(e.watcher.Since(begin))...)
 		if err := steps.Undo(ctx); err != nil && o.Error == "" {
 			o.Error = err.Error()
 		}
