@@ -33,8 +33,8 @@ LAB
 timed "$ddsctl" lab up "$work/lab" --name "$name"
 timed "$ddsctl" traffic stop "$name"
 
-explain Watching "A lab's client saturates a web server over $connections connections, with and without \`lab watch\`, which reads the requests on links as the dashboard does. \
-Client, server and ddsctl share the cores."
+explain Watching "A lab's client saturates a web server over $connections connections, once with \`lab watch\` and once without it. \
+Like the dashboard, \`lab watch\` reads the requests on the lab's links. The client, the server and ddsctl share the machine's cores."
 measure watched "requests per second of a watched lab" /s more
 while another 11; do
 	for who in $(in_turn ddsctl unwatched); do
