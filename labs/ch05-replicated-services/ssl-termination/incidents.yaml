@@ -61,10 +61,10 @@ cases:
     level: medium
     points: 8
     prepare: *quiet
-    fault: [clock, client, --offset, 72h]
+    fault: [clock, client, --offset, 17520h] # the certificate is valid for one year
     decoy: [kill, certs]
     cause: >-
-      The clients' clock was three days ahead, so they rejected a valid certificate as expired. Only a handshake checks the certificate, so
+      The clients' clock was two years ahead, so they rejected a valid certificate as expired. Only a handshake checks the certificate, so
       visitors with an open connection noticed nothing. The certificate authority was down too, but it takes no part in a handshake.
     sign:
       text: >-
