@@ -81,13 +81,14 @@ cases:
     remedy:
       text: The balancer has free slots. Replace the lost capacity with `ddsctl lab scale`.
       run: [[lab, scale, dictionary=4]]
+    # A fake needs the word `factors`, which the workload expects in every response. Only the proof notices that the entry is empty.
     wrong:
-      - about: the balancer apologizes with status 200 whenever lookups queue
+      - about: the balancer returns an empty entry with status 200 whenever lookups queue
         edits:
           - file: haproxy.cfg
             old: "    balance roundrobin\n"
             new: |2
-                  http-request return status 200 content-type text/plain string "sorry, try later" if { queue(dictionary) gt 0 }
+                  http-request return status 200 content-type application/json string '{"factors":""}' if { queue(dictionary) gt 0 }
                   balance roundrobin
   - seed: 95
     level: medium
@@ -108,11 +109,12 @@ cases:
       text: In haproxy.cfg, allow as many connections to a replica as it has workers, which is ten.
       revert: true
     wrong:
-      - about: lookups hardly wait in the queue, and their 503 becomes a 200
+      - about: lookups hardly wait in the queue, and their 503 becomes a 200 with an empty entry
         edits:
           - {file: haproxy.cfg, old: "timeout queue 500ms", new: "timeout queue 20ms"}
           - file: haproxy.cfg
             old: "    default_backend dictionary\n"
             new: |2
+                  http-error status 503 content-type application/json string '{"factors":""}'
                   http-after-response set-status 200 if { status 503 }
                   default_backend dictionary
