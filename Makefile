@@ -260,7 +260,7 @@ briefs-test: setup build ##[40 min] try the reference designs and wrong designs 
 INCIDENTS ?= all
 
 .PHONY: incidents-test
-incidents-test: setup ##[unknown] play the cases of `ddsctl incident`: felt, hidden, distinct and mended (INCIDENTS=sharded-redis,42 for some)
+incidents-test: setup ##[1 h] play the cases of `ddsctl incident`: felt, hidden, distinct and mended (INCIDENTS=sharded-redis,42 for some)
 	DDSCTL_INCIDENTS="$(INCIDENTS)" $(PLAY) -run '^TestIncidents$$' -timeout 120m
 
 # For `make alarms-test`: the number of experiments.
@@ -431,7 +431,7 @@ site: ## build the web site in bin/site, from the documents and the recordings (
 	.ci/site/build
 
 .PHONY: site-test
-site-test: site ##[unknown] try the web site in Chromium: links, search, the home page and all scenes, also at a phone's width
+site-test: site ##[20 min] try the web site in Chromium: links, search, the home page and all scenes, also at a phone's width
 	.ci/site/test
 
 .PHONY: lecture-test
