@@ -3,6 +3,7 @@
 package acceptance
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"slices"
@@ -29,6 +30,8 @@ services:
 `))
 	u.env = []string{"VISUAL=sh " + editor}
 	s := u.dashboardOf(dir, dir)
+	// The image declares a volume, and `lab down` keeps the volumes of a user's project.
+	t.Cleanup(func() { _ = u.command(context.Background(), "lab", "down", u.name, "--volumes").Run() })
 	s.shows("the node", `(?s)● live.*cache`)
 	inCache := func(command string) string {
 		out, _ := u.run("lab", "exec", u.name, "cache", "--", "sh", "-c", command)

@@ -159,7 +159,7 @@ func TestALessonOnOneScreen(t *testing.T) {
 	s = u.screen(24, 80, noColor, "learn", "--trust", folder)
 	s.sees(`Shop is finished`, `Enter: remove this lab`)
 	s.press("d\r")
-	s.sees(`one of the keys`, `Enter: remove this lab`)
+	s.sees(`type one of these first: k, b, g, m, q`, `Enter: remove this lab`)
 	s.press("\r") // there is no lab to ask about
 	s.sees(`Looking back`)
 	s.press("q\r")

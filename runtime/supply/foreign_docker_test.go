@@ -117,7 +117,7 @@ networks: {shared: {external: true, name: %s}}
 	require.NoError(t, err)
 	require.Equal(t, "ours", value)
 
-	_, err = life.Down(ctx, project, lifecycle.DownOptions{}, nil)
+	_, err = life.Down(ctx, project, lifecycle.DownOptions{DeleteVolumes: true}, nil)
 	require.NoError(t, err)
 	claims, err := c.Claims(ctx, engine.Names{Networks: []string{n.Name}})
 	require.NoError(t, err)
