@@ -252,7 +252,7 @@ COMMA = ,
 BRIEFS ?= $(patsubst labs/briefs/%/lab.yaml,%,$(wildcard labs/briefs/*/lab.yaml))
 
 .PHONY: briefs-test
-briefs-test: setup build ##[40 min] try the reference designs and wrong designs of `ddsctl design` (BRIEFS=shop for less)
+briefs-test: setup build ##[50 min] try the reference designs and wrong designs of `ddsctl design` (BRIEFS=shop for less)
 	for brief in $(subst $(COMMA), ,$(BRIEFS)); do bin/ddsctl lab test "labs/briefs/$$brief" || exit; done
 	env DDSCTL_BRIEFS=1 go test ./internal/acceptance -run '^TestABriefIs' -count=1 -v
 
