@@ -435,7 +435,7 @@ site-test: site ##[20 min] try the web site in Chromium: links, search, the home
 	.ci/site/test
 
 .PHONY: lecture-test
-lecture-test: build ##[unknown] give a lecture on sharded-redis to a phone in Chromium, with and without the engine
+lecture-test: build ##[5 min] give a lecture on sharded-redis to a phone in Chromium, with and without the engine
 	.ci/tests/lecture
 
 .PHONY: bench

@@ -270,8 +270,9 @@ func (c *chaos) down() {
 	} {
 		require.Empty(c.t, c.docker(args...), "%s are left\n%s", what, r.out.String())
 	}
-	require.Eventually(c.t, func() bool { return !strings.Contains(netlab.RulesIn(c.t, c.engine.network), "ddsctl-") }, 10*time.Second, 50*time.Millisecond,
-		"rules are left in the kernel") // the kernel needs a moment to remove a table
+	hasNoRules := func() bool { return !strings.Contains(netlab.RulesIn(c.t, c.engine.network, ""), "ddsctl-") }
+	// The kernel needs a moment to remove a table.
+	require.Eventually(c.t, hasNoRules, 10*time.Second, 50*time.Millisecond, "rules are left in the kernel")
 	require.Empty(c.t, netlab.Emulators(c.t, c.engine.network), "netem is still in the kernel")
 	later := time.Now().Add(time.Hour)
 	files, err := atomicfile.Unfinished(c.dir, later)

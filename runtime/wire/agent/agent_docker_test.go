@@ -10,7 +10,6 @@ import (
 	"net/netip"
 	"os"
 	"regexp"
-	"strings"
 	"testing"
 	"time"
 
@@ -181,18 +180,8 @@ func (d *district) down() {
 // rules returns the rules of this lab.
 func (d *district) rules() string {
 	d.t.Helper()
-	var own strings.Builder
-	mine := false
-	here := &netlab.Lab{Host: netlab.Here(d.t, netip.Addr{})} // d.Host is already closed when the last cleanup runs
-	for line := range strings.Lines(here.Rules(d.t)) {
-		if strings.HasPrefix(line, "table ") {
-			mine = strings.HasSuffix(strings.TrimSpace(line), "ddsctl-"+d.name)
-		}
-		if mine {
-			own.WriteString(line)
-		}
-	}
-	return own.String()
+	here := netlab.Here(d.t, netip.Addr{}) // d.Host is already closed when the last cleanup runs
+	return netlab.RulesIn(d.t, here, "ddsctl-"+d.name)
 }
 
 var (

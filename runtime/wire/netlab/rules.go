@@ -22,11 +22,12 @@ import (
 // rule is replaced by a hash, because the text is only used for comparison.
 func (l *Lab) Rules(t testing.TB) string {
 	t.Helper()
-	return RulesIn(t, l.Host)
+	return RulesIn(t, l.Host, "")
 }
 
-// RulesIn returns all nftables rules in a namespace.
-func RulesIn(t testing.TB, n *Namespace) string {
+// RulesIn returns the nftables rules in a namespace. It only reads the tables whose names end with suffix, because
+// the library cannot decode every rule that a real host may have.
+func RulesIn(t testing.TB, n *Namespace, suffix string) string {
 	t.Helper()
 	var text string
 	n.Do(t, func() error {
@@ -36,7 +37,7 @@ func RulesIn(t testing.TB, n *Namespace) string {
 		var err error
 		for begin := time.Now(); time.Since(begin) < 5*time.Second; <-again.C {
 			// The library does not wrap this error everywhere.
-			if text, err = rules(); err == nil || !strings.Contains(err.Error(), unix.ENOENT.Error()) {
+			if text, err = rules(suffix); err == nil || !strings.Contains(err.Error(), unix.ENOENT.Error()) {
 				break
 			}
 		}
@@ -45,7 +46,7 @@ func RulesIn(t testing.TB, n *Namespace) string {
 	return text
 }
 
-func rules() (string, error) {
+func rules(suffix string) (string, error) {
 	var b strings.Builder
 	conn, err := nftables.New()
 	if err != nil {
@@ -59,6 +60,9 @@ func rules() (string, error) {
 		return cmp.Or(cmp.Compare(x.Family, y.Family), strings.Compare(x.Name, y.Name))
 	})
 	for _, table := range tables {
+		if !strings.HasSuffix(table.Name, suffix) {
+			continue
+		}
 		fmt.Fprintf(&b, "table %d %s\n", table.Family, table.Name)
 		if err := describe(&b, conn, table); err != nil {
 			return "", fmt.Errorf("table %s: %w", table.Name, err)
