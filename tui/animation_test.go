@@ -48,8 +48,8 @@ func TestTheAnimationShowsAShardThatDiesAndIsEjected(t *testing.T) {
 
 	failing := regexp.MustCompile(`(?s)errors [1-9]\d %.*✗ redis-1.*a fixed ring +▇+ \d+ +\S+ left`)
 	assert.True(t, slices.ContainsFunc(screens, failing.MatchString))
-	const cured = `(?s)\[eject\].*✗ redis-1.*empty reads.*▇ \d{3} +0 % +the control.* \d\d? +▇+ \d\d % +a trade-off` +
-		`.*\+ auto_eject_hosts: true`
+	const cured = `(?s)\[eject\].*✗ redis-1.*empty reads.*▇ \d{3} of 1,\d{3} +0 % +the control` +
+		`.* \d\d? of 1,\d{3} +▇+ \d\d % +a trade-off.*\+ auto_eject_hosts: true`
 	assert.Regexp(t, cured, screens[len(screens)-1])
 	assert.NotContains(t, strings.Join(screens, ""), "busy", "record it on an idle machine")
 }
