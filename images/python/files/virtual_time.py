@@ -190,7 +190,11 @@ def _replace_calendar() -> None:
 class _DatetimeType(type):
     def __instancecheck__(cls, value: object) -> bool:
         """Also accepts the values of libraries that have the original class."""
-        return type.__instancecheck__(cls.__mro__[1] if cls is _Datetime else cls, value)
+        return type.__instancecheck__(cls.__mro__[1] if cls in (_Date, _Datetime) else cls, value)
+
+
+class _Date(datetime.date, metaclass=_DatetimeType):
+    """Replaces datetime.date. Python 3.15 reads the real clock for date.today, but time.time for a subclass."""
 
 
 class _Datetime(datetime.datetime, metaclass=_DatetimeType):
@@ -206,8 +210,9 @@ class _Datetime(datetime.datetime, metaclass=_DatetimeType):
 
 
 def _replace_datetime() -> None:
-    _replace(_Datetime, __name__="datetime", __qualname__="datetime", __module__="datetime")  # for prints and errors
-    _replace(datetime, datetime=_Datetime)
+    for name, replacement in (("date", _Date), ("datetime", _Datetime)):
+        _replace(replacement, __name__=name, __qualname__=name, __module__="datetime")  # for prints and errors
+    _replace(datetime, date=_Date, datetime=_Datetime)
 
 
 def _replace_threads() -> None:
