@@ -212,9 +212,9 @@ func TestTheWeakPointsAreFoundAndNothingElse(t *testing.T) {
 }
 
 func TestTheLimitOfTheClientIsReportedIfOneFaultReachesIt(t *testing.T) {
-	kills := Selection{Only: []string{"kill"}}
-	require.Empty(t, explored(t, newShop(), kills, Options{}).ClientLimit)
+	require.Empty(t, explored(t, newShop(), Selection{}, Options{}).ClientLimit)
 
+	kills := Selection{Only: []string{"kill"}}
 	for injection, name := range map[int]string{1: "the first try", 2: "its repetition"} {
 		lab := newShop()
 		lab.dropsDuring = injection
