@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -270,7 +271,8 @@ func (c *chaos) down() {
 	} {
 		require.Empty(c.t, c.docker(args...), "%s are left\n%s", what, r.out.String())
 	}
-	hasNoRules := func() bool { return !strings.Contains(netlab.RulesIn(c.t, c.engine.network, ""), "ddsctl-") }
+	isOurs := func(table string) bool { return strings.Contains(table, "ddsctl-") }
+	hasNoRules := func() bool { return !slices.ContainsFunc(netlab.Tables(c.t, c.engine.network), isOurs) }
 	// The kernel needs a moment to remove a table.
 	require.Eventually(c.t, hasNoRules, 10*time.Second, 50*time.Millisecond, "rules are left in the kernel")
 	require.Empty(c.t, netlab.Emulators(c.t, c.engine.network), "netem is still in the kernel")

@@ -46,6 +46,23 @@ func RulesIn(t testing.TB, n *Namespace, suffix string) string {
 	return text
 }
 
+// Tables returns the names of the nftables tables in a namespace, without decoding their rules.
+func Tables(t testing.TB, n *Namespace) (names []string) {
+	t.Helper()
+	n.Do(t, func() error {
+		conn, err := nftables.New()
+		if err != nil {
+			return err
+		}
+		tables, err := conn.ListTables()
+		for _, table := range tables {
+			names = append(names, table.Name)
+		}
+		return err
+	})
+	return names
+}
+
 func rules(suffix string) (string, error) {
 	var b strings.Builder
 	conn, err := nftables.New()
