@@ -61,7 +61,7 @@ func TestTheCostOfAFaultOnRequests(t *testing.T) {
 	require.NoError(t, err)
 	require.EqualValues(t, size, got)
 	require.Equal(t, sent+1, c.state(t, id).Hits.Seen)
-	more := c.peakMemory(t) - before
+	more := max(0, c.peakMemory(t)-before) // the kernel only estimates the peak, so it can appear to fall
 	require.Less(t, more, 32<<20)
 	fmt.Printf("memory %.0f\n", math.Ceil(float64(more)/1e6))
 }
