@@ -9,8 +9,12 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 )
 
-// minCalm is for how long the lab must be healthy ahead of a fault, so that a picture can show it.
-const minCalm = 2 * time.Second
+const (
+	// minCalm is for how long the lab must be healthy ahead of a fault, so that a picture can show it.
+	minCalm = 2 * time.Second
+	// maxGap is for how long a healthy workload may have no response, because its requests arrive at random.
+	maxGap = time.Second
+)
 
 // before returns the index of the last Snapshot before a step's fault: the first fault that strikes the healthy lab, or
 // else the first one. Without a fault, it is that with which the lab has been healthy for minCalm. If there is neither,
@@ -54,11 +58,11 @@ func isCalm(seen []telemetry.Snapshot, healthy []*condition) bool {
 func calmSince(seen []telemetry.Snapshot, healthy []*condition) (time.Time, error) {
 	end := seen[len(seen)-1].Time
 	since := end
-	for _, s := range slices.Backward(seen) {
+	for i, s := range slices.Backward(seen) {
 		if end.Sub(s.Time) > LeadIn {
 			break
 		}
-		switch err := unmet(healthy, s); {
+		switch err := unmet(healthy, seen[:i+1]); {
 		case err == nil:
 			since = s.Time
 		case end.Sub(since) < minCalm-jitter:
@@ -124,10 +128,17 @@ func (s Step) AfterSetUp(f Found, begun time.Time, seen []telemetry.Snapshot) Fo
 	return f
 }
 
-// unmet describes the first condition that a Snapshot does not meet, or returns nil.
-func unmet(conditions []*condition, s telemetry.Snapshot) error {
+// unmet describes the first condition that the last Snapshot does not meet, or returns nil. A Snapshot without a
+// response has no percentiles, so it is judged by those of the maxGap before it.
+func unmet(conditions []*condition, seen []telemetry.Snapshot) error {
+	last := seen[len(seen)-1]
 	for _, c := range conditions {
-		switch sum, measured := c.Sum(s); {
+		sum, measured := c.Sum(last)
+		if !measured && c.IsQuantile() {
+			older := period.Until(seen, last.Time.Add(-maxGap-jitter))
+			sum, measured = c.Sum(period.SummarySnapshot(seen[len(older):]))
+		}
+		switch {
 		case !measured:
 			return fmt.Errorf("expected %s, measured nothing", c.text)
 		case !c.MetBy(sum):

@@ -140,6 +140,42 @@ func TestAPictureBeginsAfterTheSetUp(t *testing.T) {
 	}
 }
 
+func TestAShortGapBetweenRequestsIsHealthyButAStallIsNot(t *testing.T) {
+	slow := format.Moment{Before: []string{"p50 < 0.15"}, When: []string{"p50 > 0.28"}}
+	medians := map[rune]telemetry.Latency{'f': {Count: 5, P50: 0.03}, 's': {Count: 5, P50: 0.33}}
+	// Each letter covers half a second: f is fast, s is slow, a dot has no response, and a space has no workload.
+	for ahead, unhealthy := range map[string]string{
+		"fffffffff.": "",
+		"fffffff.ff": "",
+		"ffffff..ff": "",
+		"ffffff....": "measured nothing",
+		"..........": "measured nothing",
+		"fffffffff ": "measured nothing",
+		"ffffffffsf": "measured 0.33",
+		"sssss.ffff": "measured 0.33",
+	} {
+		var seen []telemetry.Snapshot
+		for i, letter := range ahead + "ssssssssssss" {
+			s := telemetry.Snapshot{Time: start.Add(time.Duration(i) * time.Second / 2)}
+			if letter != ' ' {
+				s.Traffic = []telemetry.Traffic{{Workload: "shop", Latency: medians[letter]}}
+			}
+			if i >= len(ahead) {
+				s.Faults = []telemetry.Fault{{ID: "a", Kind: "delay", Start: second(5)}}
+			}
+			seen = append(seen, s)
+		}
+
+		found, err := Find(slow, seen, second(4), second(10))
+		require.NoError(t, err, ahead)
+		if unhealthy == "" {
+			assert.NoError(t, found.Unhealthy, ahead)
+		} else {
+			assert.ErrorContains(t, found.Unhealthy, unhealthy, ahead)
+		}
+	}
+}
+
 func TestTheEffectOfAFaultThatIsListedLateIsNotPartOfTheTimeBeforeIt(t *testing.T) {
 	broken := format.Moment{Before: []string{"failures == 0"}, When: []string{"failures > 5"}}
 	early, late := second(7).Add(-400*time.Millisecond), second(7).Add(400*time.Millisecond)
