@@ -115,7 +115,7 @@ func TestTheMeasurementsHaveTheInvariantsButNoSecretAndNoResponse(t *testing.T) 
 
 	prefix := filepath.Join(t.TempDir(), "round-01", "after")
 	seen := []telemetry.Snapshot{{Lab: password}}
-	require.NoError(t, saveMeasurements(prefix, plan, r, seen, secrets{&redact.Filter{}, &known}))
+	require.NoError(t, saveMeasurements(prefix, plan, r, seen, known.Values))
 
 	figures, err := os.ReadFile(prefix + figuresSuffix)
 	require.NoError(t, err)

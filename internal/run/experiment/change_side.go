@@ -84,7 +84,7 @@ func (s *sideCopy) ensure(ctx context.Context, tell func(string)) (*workspace.En
 	up, err := s.ws.Ensure(ctx, request)
 	s.said.showWith(nil)
 	if err != nil {
-		file := keepLog(ctx, s.ws, up, s.now.prefix+logSuffix, s.secretsOf(up).inText)
+		file := keepLog(ctx, s.ws, up, s.now.prefix+logSuffix, s.secretsOf(ctx, up, nil).Text)
 		return nil, afterRemoval(s.checkout, fmt.Errorf("start %s: %w", s.label, err), file)
 	}
 
@@ -96,11 +96,6 @@ func (s *sideCopy) ensure(ctx context.Context, tell func(string)) (*workspace.En
 		s.ws.Warn(up.Result.Warnings...)
 	}
 	return up, nil
-}
-
-// secretsOf returns the secrets of a copy's own files, and those of the working tree, whose workloads it gets.
-func (s *sideCopy) secretsOf(up *workspace.Ensured) secrets {
-	return secrets{up.Files.Secrets(), s.after.Secrets()}
 }
 
 func (s *sideCopy) player(tell func(string)) rounds.Player {
@@ -134,16 +129,15 @@ func (s *sideCopy) finish(ctx context.Context, r rounds.Round, tell func(string)
 	tell("saving its logs")
 	var reading sync.WaitGroup
 	reading.Go(func() { s.refused = egress.Sum(s.refused, s.ws.Refused(ctx, now.up.Lab.Name)) })
-	hidden := s.secretsOf(now.up)
+	hidden := s.secretsOf(ctx, now.up, now.lab)
 	if now.lab != nil {
 		now.seen.Close()
-		hidden = append(hidden, now.lab.Secrets(ctx))
-		if err := saveMeasurements(now.prefix, s.Plan, r, now.seen.Since(time.Time{}), hidden); err != nil {
+		if err := saveMeasurements(now.prefix, s.Plan, r, now.seen.Since(time.Time{}), hidden.Values); err != nil {
 			s.ws.Warn(fmt.Sprintf("the measurements could not be saved: %v", err))
 		}
 		err = now.lab.Close()
 	}
-	keepLog(ctx, s.ws, now.up, now.prefix+logSuffix, hidden.inText)
+	keepLog(ctx, s.ws, now.up, now.prefix+logSuffix, hidden.Text)
 	reading.Wait()
 	if ctx.Err() != nil {
 		return err

@@ -13,7 +13,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/quote"
-	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
@@ -82,23 +81,6 @@ func (r report) nameEvidence(con *console.Console) {
 	}
 }
 
-// secrets are the filters for everything that a side may know.
-type secrets []*redact.Filter
-
-func (s secrets) inText(text string) string {
-	for _, filter := range s {
-		text = filter.Text(text)
-	}
-	return text
-}
-
-func (s secrets) inData(text string) string {
-	for _, filter := range s {
-		text = filter.Values(text)
-	}
-	return text
-}
-
 // roundFigures is what one side has measured in a round.
 type roundFigures struct {
 	// Problem is why the round proves nothing, or "".
@@ -148,8 +130,10 @@ func roundFiguresOf(p rounds.Plan, r rounds.Round) roundFigures {
 }
 
 // saveMeasurements writes the figures and the Snapshots of one side in a round.
-func saveMeasurements(prefix string, p rounds.Plan, r rounds.Round, seen []telemetry.Snapshot, hidden secrets) error {
-	err := writePrivate(prefix+figuresSuffix, hidden.inData, func(w io.Writer) error {
+func saveMeasurements(prefix string, p rounds.Plan, r rounds.Round, seen []telemetry.Snapshot,
+	hide func(string) string,
+) error {
+	err := writePrivate(prefix+figuresSuffix, hide, func(w io.Writer) error {
 		encoder := json.NewEncoder(w)
 		encoder.SetIndent("", "  ")
 		return encoder.Encode(roundFiguresOf(p, r))
@@ -158,7 +142,7 @@ func saveMeasurements(prefix string, p rounds.Plan, r rounds.Round, seen []telem
 		return err
 	}
 
-	return writePrivate(prefix+snapshotsSuffix, hidden.inData, func(w io.Writer) error {
+	return writePrivate(prefix+snapshotsSuffix, hide, func(w io.Writer) error {
 		for _, s := range seen {
 			if err := telemetry.Write(w, s); err != nil {
 				return err
