@@ -47,6 +47,22 @@ func TestAReleasedRecordingOfALessonIsReadWhole(t *testing.T) {
 	})
 }
 
+// experiment-round.tar.gz has one round of the evidence of `experiment --before`.
+func TestAReleasedRoundOfAnExperimentIsReadWhole(t *testing.T) {
+	eachRelease(t, "experiment-round.tar.gz", func(t *testing.T, path string) {
+		sides := matching(t, unpack(t, path), "*", "round-01", "*.jsonl")
+		require.Len(t, sides, 2)
+
+		for _, side := range sides {
+			requireSnapshotsKept(t, contents(t, side))
+
+			code, out, words := called(t.Context(), "", "dash", "--replay", side, "--snapshot", "-")
+			require.Zero(t, code, words)
+			require.Contains(t, out, "web")
+		}
+	})
+}
+
 func TestReleasedViewsKeepTheirSeries(t *testing.T) {
 	dir := filepath.Join(unpack(t, releases+"/13c4665c/lab-copy.tar.gz"), "mine")
 	lab, err := labs.Open(t.Context(), dir, labs.Options{})

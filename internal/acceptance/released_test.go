@@ -239,19 +239,22 @@ func TestAReleasedScenarioIsRead(t *testing.T) {
 	})
 }
 
+// requireSnapshotsKept fails unless each line of a released recording is read with all of its keys.
+func requireSnapshotsKept(t *testing.T, text []byte) {
+	t.Helper()
+	lines := bytes.Split(bytes.TrimSpace(text), []byte("\n"))
+	number := 0
+	for snapshot, err := range telemetry.Read(bytes.NewReader(text)) {
+		require.NoError(t, err)
+		requireKept(t, lines[number], snapshot)
+		number++
+	}
+	require.Equal(t, len(lines), number)
+	require.Greater(t, number, 10)
+}
+
 func TestAReleasedRecordingIsReadWhole(t *testing.T) {
-	eachRelease(t, "snapshots.jsonl.gz", func(t *testing.T, path string) {
-		text := contents(t, path)
-		lines := bytes.Split(bytes.TrimSpace(text), []byte("\n"))
-		number := 0
-		for snapshot, err := range telemetry.Read(bytes.NewReader(text)) {
-			require.NoError(t, err)
-			requireKept(t, lines[number], snapshot)
-			number++
-		}
-		require.Equal(t, len(lines), number)
-		require.Greater(t, number, 10)
-	})
+	eachRelease(t, "snapshots.jsonl.gz", func(t *testing.T, path string) { requireSnapshotsKept(t, contents(t, path)) })
 }
 
 func TestAReleasedRunIsReadWhole(t *testing.T) {
