@@ -8,6 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
@@ -49,7 +50,7 @@ func afterResets(steps []format.Step, seen []telemetry.Snapshot, begun time.Time
 	var restarted, reset []string
 	for _, step := range steps {
 		switch {
-		case len(step.Inject) > 1 && step.Inject[0] == "restart":
+		case len(step.Inject) > 1 && fault.TraitsOfWords(step.Inject).Instant:
 			restarted = append(restarted, step.Inject[1])
 		case len(step.Inject) > 0:
 			reset = restarted
@@ -58,7 +59,7 @@ func afterResets(steps []format.Step, seen []telemetry.Snapshot, begun time.Time
 
 	for _, s := range seen {
 		for _, f := range s.Faults {
-			if f.Kind == "restart" && slices.Contains(reset, f.Target) && f.Start.After(begun) {
+			if fault.TraitsOf(f.Kind).Instant && slices.Contains(reset, f.Target) && f.Start.After(begun) {
 				begun = f.Start
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
@@ -59,7 +60,7 @@ func inOneSentence(clauses []string) string {
 func stillStarting(s telemetry.Snapshot, faults []telemetry.Fault) (clauses []string) {
 	for _, n := range s.Nodes {
 		hasEnded := func(f telemetry.Fault) bool {
-			return slices.Contains([]string{"kill", "stop", "restart"}, f.Kind) && slices.Contains(f.Nodes, n.Name)
+			return fault.TraitsOf(f.Kind).EndsProcess && slices.Contains(f.Nodes, n.Name)
 		}
 		isUnready := n.Health == telemetry.HealthStarting || n.Health == telemetry.HealthFailing
 		if isUnready && slices.ContainsFunc(faults, hasEnded) {

@@ -111,7 +111,7 @@ func (c *change) clearTheWay(ctx context.Context) error {
 
 	var ids []string
 	for _, r := range records {
-		if r.Kind != "kill" && r.Kind != "stop" { // the change starts these nodes, in the order of their dependencies
+		if !fault.TraitsOf(r.Kind).KeepsDown() { // the change starts those nodes, in the order of their dependencies
 			ids = append(ids, r.ID)
 		}
 	}
@@ -194,7 +194,7 @@ func (c *change) warn(format string, args ...any) {
 // visible leaves out the hidden faults of an incident, and restarts, which are over as soon as they are listed.
 func visible(records []wire.Record) []wire.Record {
 	return slices.DeleteFunc(slices.Clone(records), func(r wire.Record) bool {
-		return fault.IsHidden(r.ID) || r.Kind == "restart"
+		return fault.IsHidden(r.ID) || fault.TraitsOf(r.Kind).Instant
 	})
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 )
 
 // Search describes the two stages in which ddsctl chooses the faults. Their checks run after all faults are healed.
@@ -162,7 +163,7 @@ func (c *check) scheduledFault(at string, f ScheduledFault) {
 	switch {
 	case len(f.Inject) < 2:
 		c.add(at+".inject", "a fault needs a kind and a target, such as [kill, redis-2]")
-	case f.NewAddress && f.Inject[0] != "kill" && f.Inject[0] != "stop":
+	case f.NewAddress && !fault.TraitsOfWords(f.Inject).KeepsDown():
 		c.add(at+".new_address", "only a node that was killed or stopped can get a new address")
 	case f.During != nil && (f.Then != nil || f.NewAddress):
 		c.add(at+".during", "during cannot be combined with then or new_address")

@@ -26,6 +26,8 @@ func (clock) Help() Help {
 		Example: "clock etcd-1 --offset -2h --for 30s"}
 }
 
+func (clock) Traits() Traits { return Traits{Traces: true, Effect: "the clock of NODE is wrong"} }
+
 // words returns the arguments that describe the fault.
 func (clock) words(p Params) ([]string, error) {
 	offset, err := time.ParseDuration(p["offset"])

@@ -22,6 +22,17 @@ func (corrupt) Help() Help {
 		Example: "corrupt 'redis-1->twemproxy' --probability 1%"}
 }
 
+func (corrupt) Traits() Traits {
+	return Traits{Scope: ScopePackets, AltersData: true, Effect: "some packets LINK are damaged"}
+}
+
+func (c corrupt) resembles(p Params) string {
+	if p["checksum"] != checksumRight { // the receiver's kernel drops the packet
+		return loss{}.Help().Name
+	}
+	return c.Help().Name
+}
+
 func (corrupt) Faults(targets []string, p Params) ([]wire.Fault, error) {
 	f := wire.Fault{Kind: wire.Corrupt}
 	var err error

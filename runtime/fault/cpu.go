@@ -22,6 +22,8 @@ func (cpu) Help() Help {
 		Example: "cpu redis-2 --cores 0.05 --for 20s"}
 }
 
+func (cpu) Traits() Traits { return Traits{Limits: CPU, Effect: "NODE has less CPU time"} }
+
 func (cpu) validate(p Params) error {
 	_, err := p.cores("cores")
 	return err

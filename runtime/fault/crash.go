@@ -30,7 +30,7 @@ func mayCrash(node engine.Detail, standing []Standing) error {
 	if node.PidMode != "" {
 		return hint.Wrap(errors.New("kill --restart policy: the node shares the processes of another container or of the host"), "omit --restart")
 	}
-	if i := slices.IndexFunc(standing, func(s Standing) bool { return s.Kind == kindClock || s.Kind == kindIO }); i >= 0 {
+	if i := slices.IndexFunc(standing, func(s Standing) bool { return TraitsOf(s.Kind).Traces }); i >= 0 {
 		return hint.Wrap(fmt.Errorf("kill --restart policy: the fault %s controls the node's programs", standing[i].Kind), "heal it first: `ddsctl fault list` shows its ID")
 	}
 	return nil

@@ -10,6 +10,10 @@ func (cut) Help() Help {
 		Params: withSelection(), Example: "cut 'twemproxy->redis-2'"}
 }
 
+func (cut) Traits() Traits {
+	return Traits{Scope: ScopePackets, Cuts: true, Effect: "packets LINK are dropped"}
+}
+
 func (cut) Faults(targets []string, p Params) ([]wire.Fault, error) {
 	return each(targets, wire.Fault{Kind: wire.Cut}, p)
 }

@@ -16,6 +16,10 @@ func (delay) Help() Help {
 		Example: "delay 'twemproxy->redis-2' --delay 100ms --jitter 10ms"}
 }
 
+func (delay) Traits() Traits {
+	return Traits{Scope: ScopePackets, Delays: true, Effect: "packets LINK are delayed"}
+}
+
 func (delay) Faults(targets []string, p Params) ([]wire.Fault, error) {
 	f := wire.Fault{Kind: wire.Delay, Distribution: wire.Distribution(p["distribution"])}
 	var err error

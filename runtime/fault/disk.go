@@ -30,9 +30,12 @@ type disk struct{}
 
 func (disk) Help() Help {
 	return Help{Name: kindDisk, On: OnNodes, Summary: "fill a volume or tmpfs of limited size; healing frees the space",
-		Params:  []Param{{Name: "path", Usage: "path in the node where it is mounted; required if there are several"}},
+		Params: []Param{{Name: "path", FaultEach: true,
+			Usage: "path in the node where it is mounted; required if there are several"}},
 		Example: "disk mysql --path /var/lib/mysql --for 20s"}
 }
+
+func (disk) Traits() Traits { return Traits{Effect: "the disk of NODE is full"} }
 
 func (disk) Before(node engine.Detail, p Params, _ []Standing) (Before, error) {
 	if err := alive(kindDisk, node); err != nil {

@@ -34,6 +34,8 @@ func (dns) Help() Help {
 		Example: "dns web --fail servfail --for 30s"}
 }
 
+func (dns) Traits() Traits { return Traits{Effect: "name lookups on NODE are slow or fail"} }
+
 // words returns the delay and the arguments that describe the fault.
 func (d dns) words(p Params) (delay time.Duration, words []string, err error) {
 	if delay, err = p.duration("delay", 0); err != nil {

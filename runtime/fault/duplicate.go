@@ -12,6 +12,10 @@ func (duplicate) Help() Help {
 		Example: "duplicate 'client->twemproxy' --probability 10%"}
 }
 
+func (duplicate) Traits() Traits {
+	return Traits{Scope: ScopePackets, Effect: "some packets LINK arrive twice"}
+}
+
 func (duplicate) Faults(targets []string, p Params) ([]wire.Fault, error) {
 	f := wire.Fault{Kind: wire.Duplicate}
 	var err error

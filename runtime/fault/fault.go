@@ -48,7 +48,10 @@ type Spec struct {
 }
 
 // Kind is a kind of fault. It also implements LinkKind or NodeKind.
-type Kind interface{ Help() Help }
+type Kind interface {
+	Help() Help
+	Traits() Traits
+}
 
 // Help describes a kind.
 type Help struct {
@@ -67,6 +70,10 @@ type Param struct {
 	Usage    string `json:"usage"`
 	Default  string `json:"default,omitempty"`
 	Required bool   `json:"required,omitempty"`
+	// List means that the value can be a list with commas. FaultEach means that each of several values can get a fault
+	// of its own, which is impossible if a node has at most one fault of the kind.
+	List      bool `json:"-"`
+	FaultEach bool `json:"-"`
 }
 
 // The kinds of targets.
@@ -191,8 +198,9 @@ func (s Spec) Validate() error {
 	}
 	switch k := kind.(type) {
 	case LinkKind:
-		if s.Kind == "partition" && s.Random {
-			return hint.Wrap(fmt.Errorf("partition: --random cannot choose groups of nodes"), "use isolate with --random")
+		if k.Traits().Scope == ScopeGroups && s.Random {
+			return hint.Wrap(fmt.Errorf("%s: --random cannot choose groups of nodes", s.Kind),
+				"use isolate with --random")
 		}
 		_, err = k.Faults(targets, s.Params)
 	case NodeKind:

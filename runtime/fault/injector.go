@@ -212,7 +212,7 @@ func (i *Injector) injectNodes(ctx context.Context, kind NodeKind, spec Spec) (t
 		u.Nodes = append(u.Nodes, undoNode{Name: name, ID: detail.ID, Before: before, Sharing: sharing(state, detail.ID)})
 	}
 	i.takeBaselines(ctx, kind, u.Nodes)
-	if spec.Kind == kindRestart && spec.For == 0 && !u.shared() {
+	if kind.Traits().Instant && spec.For == 0 && !u.shared() {
 		spec.For = restartShown // otherwise other nodes are without a network until it is healed
 	}
 	record, err := i.wire.Put(ctx, wire.Record{ID: cmp.Or(i.newID(), spec.ID), Kind: spec.Kind,
@@ -242,7 +242,7 @@ func (i *Injector) injectNodes(ctx context.Context, kind NodeKind, spec Spec) (t
 	} // otherwise the fault is still active, and its verdict remains unknown
 
 	// The fault is active. If one of these fails, the next command for the lab makes up for it.
-	if spec.Kind == kindRestart {
+	if kind.Traits().Instant {
 		_ = i.endOutlivedLocked(ctx)
 	}
 	if record.Expires == nil && i.options.Follow != nil {
@@ -262,12 +262,7 @@ func (i *Injector) undo(ctx context.Context, record wire.Record) error {
 
 // moved calls Options.Moved if faults of this kind can change the addresses of nodes.
 func (i *Injector) moved(ctx context.Context, kind string) error {
-	switch kind {
-	case kindKill, kindStop, kindRestart:
-	default:
-		return nil
-	}
-	if i.options.Moved == nil {
+	if !TraitsOf(kind).EndsProcess || i.options.Moved == nil {
 		return nil
 	}
 	if err := i.options.Moved(ctx); err != nil {

@@ -33,12 +33,23 @@ func (fileIO) Help() Help {
 		Params: []Param{
 			{Name: "delay", Usage: "delay of each access, such as 20ms"},
 			{Name: "fail", Usage: "how accesses fail: eio (input/output error), enospc (no space left) or erofs (read-only file system)"},
-			{Name: "on", Usage: "only read, write or sync, or several of them with commas (default: all)"},
+			{Name: "on", List: true, Usage: "only read, write or sync, or several of them with commas (default: all)"},
 			{Name: "path", Usage: "only files in this folder of the node, for example that of a volume", Default: "/"},
 			{Name: "probability", Usage: "probability for each access, such as 5%", Default: "100%"},
 		},
 		Presets: [][]string{{"--delay", "20ms"}, {"--on", "sync", "--delay", "200ms"}, {"--fail", "eio", "--on", "write"}},
 		Example: "io mysql --on sync --delay 200ms --path /var/lib/mysql"}
+}
+
+func (fileIO) Traits() Traits {
+	return Traits{Traces: true, Effect: "file access on NODE is slow or fails"}
+}
+
+func (fileIO) resembles(p Params) string {
+	if p["fail"] == "enospc" {
+		return kindDisk
+	}
+	return kindIO
 }
 
 // words returns the arguments that describe the fault.

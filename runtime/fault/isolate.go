@@ -17,6 +17,10 @@ func (isolate) Help() Help {
 		Params: withSelection(), Example: "isolate redis-2"}
 }
 
+func (isolate) Traits() Traits {
+	return Traits{Scope: ScopeAllLinks, Cuts: true, Effect: "NODE is cut off from the network", Verb: "got cut off"}
+}
+
 func (isolate) Faults(targets []string, p Params) ([]wire.Fault, error) {
 	nodes, err := names(targets)
 	if err != nil {

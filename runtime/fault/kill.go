@@ -20,6 +20,10 @@ func (kill) Help() Help {
 		Example: "kill redis-2 --for 10s"}
 }
 
+func (kill) Traits() Traits {
+	return Traits{EndsProcess: true, Effect: "NODE is down", Participle: "killed", Verb: "died"}
+}
+
 func (kill) validate(p Params) error {
 	switch {
 	case !byPolicy(p) && cmp.Or(p["restart"], restartByHealing) != restartByHealing:

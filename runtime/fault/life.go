@@ -24,11 +24,11 @@ const (
 // it.
 func lived(node engine.Detail, standing []Standing) Before {
 	for _, s := range standing {
-		if s.Kind == kindRestart && !s.Before.Running {
+		t := TraitsOf(s.Kind)
+		if t.Instant && !s.Before.Running {
 			continue // it has started a stopped node, which now counts as running
 		}
-		switch s.Kind {
-		case kindKill, kindStop, kindPause, kindRestart:
+		if t.EndsProcess || t.Freezes {
 			return Before{Running: s.Before.Running, Paused: s.Before.Paused}
 		}
 	}

@@ -19,6 +19,8 @@ func (loss) Help() Help {
 		Example: "loss 'client->twemproxy' --probability 10%"}
 }
 
+func (loss) Traits() Traits { return Traits{Scope: ScopePackets, Effect: "packets LINK get lost"} }
+
 func (loss) Faults(targets []string, p Params) ([]wire.Fault, error) {
 	f := wire.Fault{Kind: wire.Loss}
 	var err error

@@ -29,6 +29,8 @@ func (memory) Help() Help {
 		Example: "memory redis-2 --limit 16m --for 20s"}
 }
 
+func (memory) Traits() Traits { return Traits{Limits: Memory, Effect: "NODE has less memory"} }
+
 func (memory) validate(p Params) error {
 	limit, err := p.bytes("limit", 0)
 	if err == nil && limit < minMemory {

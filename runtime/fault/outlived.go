@@ -89,15 +89,10 @@ func (i *Injector) hasOutlived(ctx context.Context, kind NodeKind, u undo, n und
 	}
 
 	// A fault is recorded before it is applied, so it must have had its effect once.
-	wasDown := takesDown(kind) && u.Verified == wire.Yes
+	wasDown := kind.Traits().Halts() && u.Verified == wire.Yes
 	restarted := !n.Before.Started.IsZero() && node.Started.After(n.Before.Started)
 
 	return (wasDown || restarted) && !i.hasStrandedSidecar(ctx, node, n.Sharing)
-}
-
-// takesDown reports whether a fault consists of a node that does not run.
-func takesDown(kind NodeKind) bool {
-	return slices.Contains([]string{kindKill, kindStop, kindPause}, kind.Help().Name)
 }
 
 // hasStrandedSidecar reports whether a container still lacks the namespaces that it lost with the node. The fault then
@@ -113,7 +108,7 @@ func (i *Injector) hasStrandedSidecar(ctx context.Context, node engine.Detail, s
 func (i *Injector) cleanUp(ctx context.Context, kind NodeKind, p Params, n undoNode, others []Standing) error {
 	node, err := i.detail(ctx, n.ID)
 	switch {
-	case takesDown(kind), errors.Is(err, engine.ErrNotFound):
+	case kind.Traits().Halts(), errors.Is(err, engine.ErrNotFound):
 		return nil
 	case err != nil:
 		return err

@@ -16,6 +16,10 @@ func (partition) Help() Help {
 		Params: withSelection(), Example: "partition etcd-1,etcd-2 etcd-3"}
 }
 
+func (partition) Traits() Traits {
+	return Traits{Scope: ScopeGroups, Cuts: true, Effect: "the network is split"}
+}
+
 func (partition) Faults(targets []string, p Params) ([]wire.Fault, error) {
 	var sets [][]string
 	group := map[string]int{} // by node

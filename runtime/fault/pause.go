@@ -16,6 +16,10 @@ func (pause) Help() Help {
 	return Help{Name: kindPause, On: OnNodes, Summary: "freeze a node: it does not respond, but its connections stay open", Example: "pause redis-2 --for 5s"}
 }
 
+func (pause) Traits() Traits {
+	return Traits{Freezes: true, Effect: "NODE is frozen", Participle: "paused", Verb: "froze"}
+}
+
 func (pause) Before(node engine.Detail, _ Params, standing []Standing) (Before, error) {
 	if node.Phase == engine.PhasePaused {
 		return Before{}, hint.Wrap(fmt.Errorf("pause: the node is already paused"), "check `ddsctl fault list`")

@@ -12,6 +12,10 @@ func (rate) Help() Help {
 		Example: "rate 'redis-1->twemproxy' --rate 10mbit"}
 }
 
+func (rate) Traits() Traits {
+	return Traits{Scope: ScopePackets, Effect: "packets LINK are throttled"}
+}
+
 func (rate) Faults(targets []string, p Params) ([]wire.Fault, error) {
 	f := wire.Fault{Kind: wire.Rate}
 	var err error

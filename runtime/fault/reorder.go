@@ -15,6 +15,10 @@ func (reorder) Help() Help {
 		Example: "reorder 'client->twemproxy' --probability 5%"}
 }
 
+func (reorder) Traits() Traits {
+	return Traits{Scope: ScopePackets, Effect: "some packets LINK arrive out of order"}
+}
+
 func (reorder) Faults(targets []string, p Params) ([]wire.Fault, error) {
 	f := wire.Fault{Kind: wire.Reorder}
 	var err error

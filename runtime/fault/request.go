@@ -19,7 +19,8 @@ func (request) Help() Help {
 		Params: []Param{
 			{Name: "action", Required: true,
 				Usage: "error, hold-request, hold-response, lose-response, duplicate or pieces"},
-			{Name: "operation", Usage: "only this operation, such as 'POST /charge' or 'INSERT orders'; * is any text"},
+			{Name: "operation", FaultEach: true,
+				Usage: "only this operation, such as 'POST /charge' or 'INSERT orders'; * is any text"},
 			{Name: "nth", Usage: "only the Nth such request from now on"},
 			{Name: "first", Usage: "only the first N such requests from now on"},
 			{Name: "probability", Usage: "only this share of such requests, such as 10%"},
@@ -30,7 +31,7 @@ func (request) Help() Help {
 			{Name: "delay", Usage: "time of a hold (default: until healed), or between two pieces (default: 10ms)"},
 			{Name: "then", Usage: "how a hold or the pieces end: deliver (the default), or drop to break the call"},
 			onNetwork,
-			{Name: "port", Usage: "only requests to this port, such as 6379 or 80,8080"},
+			{Name: "port", Usage: "only requests to this port, such as 6379 or 80,8080", List: true},
 		},
 		Presets: [][]string{
 			{"--action", wire.ActionError}, {"--action", wire.ActionLoseResponse}, {"--action", wire.ActionDuplicate},
@@ -38,6 +39,10 @@ func (request) Help() Help {
 		},
 		Example: "request 'twemproxy->redis-2' --action lose-response --operation SET --first 1",
 	}
+}
+
+func (request) Traits() Traits {
+	return Traits{Scope: ScopeRequests, AltersData: true, Effect: "some requests LINK go wrong"}
 }
 
 func (request) Faults(targets []string, p Params) ([]wire.Fault, error) {

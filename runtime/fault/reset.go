@@ -10,6 +10,10 @@ func (reset) Help() Help {
 		Params: withSelection(), Example: "reset 'twemproxy->redis-2'"}
 }
 
+func (reset) Traits() Traits {
+	return Traits{Scope: ScopePackets, Effect: "connections LINK are refused"}
+}
+
 func (reset) Faults(targets []string, p Params) ([]wire.Fault, error) {
 	return each(targets, wire.Fault{Kind: wire.Reset}, p)
 }

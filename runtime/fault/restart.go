@@ -21,6 +21,10 @@ func (restart) Help() Help {
 		Example: "restart redis-2"}
 }
 
+func (restart) Traits() Traits {
+	return Traits{Instant: true, EndsProcess: true, Graceful: true, Effect: "NODE restarts", Participle: "restarted"}
+}
+
 func (restart) grace(p Params) (time.Duration, error) { return p.duration("grace", time.Second) }
 
 func (r restart) validate(p Params) error {

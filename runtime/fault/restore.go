@@ -73,5 +73,7 @@ func (i *Injector) restore(ctx context.Context, n undoNode, others []Standing) e
 
 // keptDown reports whether one of the faults requires the node to be stopped.
 func keptDown(faults []Standing) bool {
-	return slices.ContainsFunc(faults, func(s Standing) bool { return s.Kind == kindKill && !byPolicy(s.Params) || s.Kind == kindStop })
+	return slices.ContainsFunc(faults, func(s Standing) bool {
+		return TraitsOf(s.Kind).KeepsDown() && !byPolicy(s.Params)
+	})
 }

@@ -10,12 +10,12 @@ import (
 )
 
 // onNetwork is the parameter that every link fault has.
-var onNetwork = Param{Name: "network", Usage: "only on this network, such as back"}
+var onNetwork = Param{Name: "network", Usage: "only on this network, such as back", FaultEach: true}
 
 // selecting are the parameters that limit a link fault to some packets. selection reads them.
 var selecting = []Param{
 	onNetwork,
-	{Name: "port", Usage: "only packets from or to this port, such as 6379 or 80,443"},
+	{Name: "port", Usage: "only packets from or to this port, such as 6379 or 80,443", List: true},
 	{Name: "connections", Usage: "only this share of the connections, such as 20%"},
 	{Name: "first", Usage: "only the first N connections that are opened from now on: later ones succeed"},
 	{Name: "after", Usage: "only after a connection has transferred this much, such as 64k"},

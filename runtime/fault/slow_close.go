@@ -12,6 +12,10 @@ func (slowClose) Help() Help {
 		Example: "slow-close 'redis-1->twemproxy' --delay 5s"}
 }
 
+func (slowClose) Traits() Traits {
+	return Traits{Scope: ScopePackets, Effect: "connections LINK close late"}
+}
+
 func (slowClose) Faults(targets []string, p Params) ([]wire.Fault, error) {
 	f := wire.Fault{Kind: wire.SlowClose}
 	var err error

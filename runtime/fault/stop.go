@@ -17,6 +17,10 @@ func (stop) Help() Help {
 		Example: "stop redis-2 --grace 2s --for 30s"}
 }
 
+func (stop) Traits() Traits {
+	return Traits{EndsProcess: true, Graceful: true, Effect: "NODE is down", Participle: "stopped"}
+}
+
 func (stop) grace(p Params) (time.Duration, error) { return p.duration("grace", 10*time.Second) }
 
 func (s stop) validate(p Params) error {

@@ -38,6 +38,18 @@ func (stress) Help() Help {
 		Example: "stress redis-2 --cpu 2 --memory 64m --for 20s"}
 }
 
+func (stress) Traits() Traits { return Traits{Effect: "NODE is busy with other work"} }
+
+func (stress) resembles(p Params) string {
+	switch {
+	case p["memory"] != "":
+		return kindMemory
+	case p["io"] != "":
+		return kindIO
+	}
+	return kindCPU
+}
+
 func (stress) threads(p Params, name string) (int, error) {
 	if p[name] == "" {
 		return 0, nil

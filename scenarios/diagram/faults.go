@@ -14,7 +14,7 @@ func Carries(n telemetry.Node, f telemetry.Fault) bool {
 	if !slices.Contains(f.Nodes, n.Name) {
 		return false
 	}
-	if f.Kind == "isolate" {
+	if fault.TraitsOf(f.Kind).Scope == fault.ScopeAllLinks {
 		names := strings.Split(f.Target, ",")
 		return slices.Contains(names, n.Name) || slices.Contains(names, n.Service)
 	}
@@ -22,7 +22,4 @@ func Carries(n telemetry.Node, f telemetry.Fault) bool {
 }
 
 // OnNodes reports whether a fault is of a kind that changes nodes, and not links.
-func OnNodes(f telemetry.Fault) bool {
-	kind, err := fault.Lookup(f.Kind)
-	return err != nil || kind.Help().On == fault.OnNodes
-}
+func OnNodes(f telemetry.Fault) bool { return fault.TraitsOf(f.Kind).Scope == fault.ScopeNodes }

@@ -10,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/lib/mean"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
 )
 
@@ -102,7 +103,7 @@ func draining(steps []format.Step, workloads []workload.Spec) int {
 			if len(paused) == 0 {
 				return i + 1
 			}
-		case step.Until == "" && (len(step.Inject) == 0 || step.Inject[0] != "restart"):
+		case step.Until == "" && !fault.TraitsOfWords(step.Inject).Instant:
 			return 0
 		}
 	}

@@ -57,7 +57,7 @@ func misfit(steps []format.Step, d format.Drawn, s Sample) string {
 		if step.Heal {
 			faults = nil
 		}
-		if spec, err := fault.Parse(step.Inject); err == nil && spec.Kind != "restart" && spec.For == 0 {
+		if spec, err := fault.Parse(step.Inject); err == nil && !fault.TraitsOf(spec.Kind).Instant && spec.For == 0 {
 			faults = append(faults, spec)
 		}
 	}
@@ -116,7 +116,7 @@ func otherFault(spec fault.Spec, parameters map[string]string, s Sample) string 
 		}
 	}
 	delay, err := time.ParseDuration(spec.Params["delay"])
-	if spec.Kind == "delay" && err == nil && !seen(func(f telemetry.Fault) bool {
+	if fault.TraitsOf(spec.Kind).Delays && err == nil && !seen(func(f telemetry.Fault) bool {
 		return slices.Contains(strings.Fields(strings.ReplaceAll(f.Detail, ",", " ")), delay.String())
 	}) {
 		return "no link had a delay of " + delay.String()

@@ -40,7 +40,7 @@ func (c *collector) steady(steps []format.Step, settle, window time.Duration) bo
 	lead := minLead
 	for _, step := range steps {
 		switch spec, _ := fault.Parse(step.Inject); {
-		case step.Run != nil, spec.Kind == "restart", spec.For > 0:
+		case step.Run != nil, fault.TraitsOf(spec.Kind).Instant, spec.For > 0:
 			return false
 		case step.Wait > 0 || step.Until != "":
 			lead += step.Wait.Std()

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
@@ -124,7 +125,7 @@ func healedEarly(e format.Experiment, t Trial, during []telemetry.Snapshot) bool
 
 	last := idsOf(during[len(during)-1].Faults)
 	isGone := func(f telemetry.Fault) bool {
-		stays := f.Kind != "restart" && (f.Expires == nil || f.Backstop)
+		stays := !fault.TraitsOf(f.Kind).Instant && (f.Expires == nil || f.Backstop)
 		return stays && slices.Contains(t.Faults, f.ID) && !slices.Contains(last, f.ID)
 	}
 	return slices.ContainsFunc(during, func(s telemetry.Snapshot) bool { return slices.ContainsFunc(s.Faults, isGone) })
@@ -132,7 +133,7 @@ func healedEarly(e format.Experiment, t Trial, during []telemetry.Snapshot) bool
 
 // endsFaults reports whether a step can end a fault, as a restart ends a kill.
 func endsFaults(s format.Step) bool {
-	return s.Heal || s.Release || len(s.Inject) > 0 && s.Inject[0] == "restart"
+	return s.Heal || s.Release || fault.TraitsOfWords(s.Inject).Instant
 }
 
 // stateOf describes the faults and the rates of a lab. Faults that were injected again have the same description.

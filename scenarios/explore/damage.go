@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -41,7 +42,8 @@ func (e *explorer) damage(t Trial, snapshots []telemetry.Snapshot) []Damage {
 	all, codes := e.down(e.watcher.Last()), exits(snapshots)
 	for _, n := range e.healthy.Nodes {
 		own := codes[n.Name]
-		killed := t.Fault[0] == "kill" && (slices.Contains(t.nodes(), n.Name) || slices.Contains(t.nodes(), n.NetworkOf))
+		isHit := slices.Contains(t.nodes(), n.Name) || slices.Contains(t.nodes(), n.NetworkOf)
+		killed := isHit && fault.TraitsOfWords(t.Fault).EndsProcess
 		if killed && len(own) > 0 {
 			own = own[1:]
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -83,7 +84,7 @@ func (r Result) finding(o Outcome) (Finding, bool) {
 	switch {
 	case len(parts) == 0:
 		f.Text += "users notice nothing"
-	case o.Kind == "kill" && len(o.Like) == 0 && !o.restricted && o.outages() && o.SlowLookup == "":
+	case o.killsOne() && len(o.Like) == 0 && !o.restricted && o.outages() && o.SlowLookup == "":
 		f.Text = fmt.Sprintf("%s is a single point of failure: without it, %s", o.Name(), joined(parts))
 	default:
 		f.Text += joined(parts)
@@ -121,7 +122,7 @@ const mostly = 0.5
 // outwaited reports whether clients give up before the service that they call does, because another node does not respond. Clients that call that node
 // themselves have no choice.
 func (r Result) outwaited(o Outcome) bool {
-	if o.Kind != "pause" && o.Kind != "cut" {
+	if traits := fault.TraitsOf(o.kind().fault); !traits.Freezes && !traits.Cuts {
 		return false
 	}
 	for _, e := range o.Effects {
@@ -142,23 +143,11 @@ func last(target string) string { return target[strings.LastIndex(target, ">")+1
 func situation(t Trial) string {
 	name := t.Name()
 	from, to, _ := strings.Cut(name, "->")
-	switch t.Kind {
-	case "kill":
-		return "without " + name
-	case pairKind:
+	if t.IsPair() {
 		return "without " + name + " at the same time"
-	case "pause":
-		return "while " + name + " does not respond"
-	case "slow":
-		return "while everything that " + name + " sends or receives takes 100 ms longer"
-	case "cut":
-		return "while " + from + " cannot reach " + to
-	case "delay":
-		return "while packets from " + from + " to " + to + " take 300 ms longer"
-	case "loss":
-		return "while 20 % of the packets from " + from + " to " + to + " are lost"
 	}
-	return "during " + t.Words()
+	text := cmp.Or(t.kind().situation, "during "+t.Kind+" NAME")
+	return strings.NewReplacer("NAME", name, "FROM", from, "TO", to).Replace(text)
 }
 
 func effectWords(e Effect, baseline []Figures) string {

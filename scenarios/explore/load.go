@@ -75,7 +75,7 @@ func (t Trial) byLoad(load loads, checked []string) []Trial {
 	targets := append([]string{t.Target}, t.Like...)
 	slices.SortStableFunc(targets, func(a, b string) int { return cmp.Compare(load[b], load[a]) })
 	together := func(a, b string) bool {
-		ownData := t.Kind == "kill" && (slices.Contains(checked, a) || slices.Contains(checked, b))
+		ownData := t.killsOne() && (slices.Contains(checked, a) || slices.Contains(checked, b))
 		return !ownData && similar(load[a], load[b])
 	}
 	var trials []Trial

@@ -18,7 +18,7 @@ const lookupTimeout = 2 * time.Second
 // their fallbacks, and no link shows it. A node without getent proves nothing.
 func (e *explorer) slowLookup(ctx context.Context, t Trial) string {
 	killed, _ := nodeOf(e.healthy, t.Target)
-	if t.Kind != "kill" {
+	if !t.killsOne() {
 		return ""
 	}
 	for _, l := range e.use.links() {

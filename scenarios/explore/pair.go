@@ -40,7 +40,7 @@ func (r Result) singleKills(pair Trial) []Outcome {
 	var found []Outcome
 	for _, name := range strings.Split(pair.Target, and) {
 		i := slices.IndexFunc(r.Outcomes, func(o Outcome) bool {
-			return o.Kind == "kill" && (o.Target == name || slices.Contains(o.Like, name))
+			return o.killsOne() && (o.Target == name || slices.Contains(o.Like, name))
 		})
 		if i >= 0 {
 			found = append(found, r.Outcomes[i])

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -43,17 +44,34 @@ type trialKind struct {
 	links  bool
 	fault  string
 	params []string
+	// situation describes the fault in a finding. NAME is the target, and FROM and TO are the ends of a link.
+	situation string
 }
 
-// kinds are the trials, the most informative first.
+// kinds are the trials, the most informative first. A pause is like a cut of all links to the node, so it reaches them
+// sooner.
 var kinds = []trialKind{
-	{name: "kill", fault: "kill"},
-	{name: "pause", fault: "pause"}, // like a cut of all links to the node, so it reaches them sooner
-	{name: "cut", links: true, fault: "cut"},
-	{name: "delay", links: true, fault: "delay", params: []string{"--delay", "300ms"}},
-	{name: "slow", fault: "delay", params: []string{"--delay", "100ms"}},
-	{name: "loss", links: true, fault: "loss", params: []string{"--probability", "20%"}},
+	{name: "kill", fault: "kill", situation: "without NAME"},
+	{name: "pause", fault: "pause", situation: "while NAME does not respond"},
+	{name: "cut", links: true, fault: "cut", situation: "while FROM cannot reach TO"},
+	{name: "delay", links: true, fault: "delay", params: []string{"--delay", "300ms"},
+		situation: "while packets from FROM to TO take 300 ms longer"},
+	{name: "slow", fault: "delay", params: []string{"--delay", "100ms"},
+		situation: "while everything that NAME sends or receives takes 100 ms longer"},
+	{name: "loss", links: true, fault: "loss", params: []string{"--probability", "20%"},
+		situation: "while 20 % of the packets from FROM to TO are lost"},
 }
+
+// kind returns the trial's entry in kinds. A pair has none.
+func (t Trial) kind() trialKind {
+	if i := slices.IndexFunc(kinds, func(k trialKind) bool { return k.name == t.Kind }); i >= 0 {
+		return kinds[i]
+	}
+	return trialKind{}
+}
+
+// killsOne reports whether the trial ends the process of a single node.
+func (t Trial) killsOne() bool { return fault.TraitsOf(t.kind().fault).EndsProcess }
 
 // Kinds returns the names of the kinds of trials.
 func Kinds() []string {

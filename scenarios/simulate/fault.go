@@ -78,10 +78,11 @@ func (p *player) putOnNodes(spec fault.Spec) ([]string, error) {
 		return nil, err
 	}
 	var begin, end func(int)
-	switch spec.Kind {
-	case "kill", "stop", "restart":
+	traits := fault.TraitsOf(spec.Kind)
+	switch {
+	case traits.EndsProcess:
 		begin, end = p.world.Kill, p.world.Start
-	case "pause":
+	case traits.Freezes:
 		begin, end = p.world.Pause, p.world.Resume
 	default:
 		return nil, fmt.Errorf("the fault %s: %w", spec.Kind, errNotSimulated)
@@ -99,11 +100,11 @@ func (p *player) putOnNodes(spec fault.Spec) ([]string, error) {
 		}
 	}
 	each(begin)()
-	if spec.Kind == "stop" || spec.Kind == "restart" {
+	if traits.Graceful {
 		p.noteDraining(nodes)
 	}
 	target := strings.Join(spec.Targets, ",")
-	if spec.Kind == "restart" { // the fault ends immediately, and the nodes restart
+	if traits.Instant {
 		each(end)()
 		p.tell("container", "restarted: "+target, "")
 		return nil, nil

@@ -42,7 +42,7 @@ func (p *player) Inject(_ context.Context, spec fault.Spec) (faults []telemetry.
 		}
 	}
 	ids, err := p.put(spec)
-	if spec.Kind == "restart" && err == nil { // it is over already
+	if fault.TraitsOf(spec.Kind).Instant && err == nil {
 		return []telemetry.Fault{{Kind: spec.Kind, Target: strings.Join(spec.Targets, ",")}}, nil
 	}
 	for _, f := range p.standing {

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/judge/response"
@@ -73,7 +73,7 @@ type user struct {
 func (c *calls) note(faults []telemetry.Fault) {
 	var ids []string
 	for _, f := range faults {
-		if f.Kind == string(wire.Request) {
+		if fault.TraitsOf(f.Kind).Scope == fault.ScopeRequests {
 			ids = append(ids, f.ID)
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -145,7 +144,7 @@ func (r *Runner) inject(ctx context.Context, s Step) Outcome {
 	if err != nil {
 		return Outcome{Err: err}
 	}
-	if spec.For == 0 && spec.Kind != "restart" && r.Expiry != nil {
+	if spec.For == 0 && !fault.TraitsOf(spec.Kind).Instant && r.Expiry != nil {
 		spec.For, spec.Backstop = r.Expiry(), true
 	}
 	if spec.Random && spec.Seed == 0 && r.Seed != 0 {
@@ -158,7 +157,7 @@ func (r *Runner) inject(ctx context.Context, s Step) Outcome {
 	for _, f := range faults {
 		r.injected = append(r.injected, f.ID)
 		r.named[s.Name] = append(r.named[s.Name], f.ID)
-		if slices.Contains([]string{"kill", "stop", "restart"}, f.Kind) {
+		if fault.TraitsOf(f.Kind).EndsProcess {
 			r.control.downed = append(r.control.downed, f.Nodes...)
 		}
 	}

@@ -189,17 +189,16 @@ func (l Lab) Faults(node string, links []telemetry.Link) []Act {
 	}
 	for _, kind := range fault.Kinds() {
 		help := kind.Help()
-		switch {
-		case help.On != fault.OnLinks:
-		case help.Name == "partition":
+		switch kind.Traits().Scope {
+		case fault.ScopeGroups:
 			out = append(out, l.partition(node, links)...)
-		case help.Name == string(wire.Request):
+		case fault.ScopeRequests:
 			for _, link := range links {
 				out = appendNew(out, l.requestFaults(help, link))
 			}
-		case help.Name == "isolate":
+		case fault.ScopeAllLinks:
 			out = append(out, l.kind(help, node)...)
-		default:
+		case fault.ScopePackets:
 			for _, target := range targets(node, links) {
 				out = append(out, l.kind(help, target)...)
 			}
@@ -252,10 +251,10 @@ func (l Lab) partition(node string, links []telemetry.Link) []Act {
 func (l Lab) LinkFaults(link telemetry.Link) []Act {
 	var out []Act
 	for _, kind := range fault.Kinds() {
-		switch help := kind.Help(); {
-		case help.Name == string(wire.Request):
+		switch help := kind.Help(); kind.Traits().Scope {
+		case fault.ScopeRequests:
 			out = append(out, l.requestFaults(help, link)...)
-		case help.On == fault.OnLinks && help.Name != "partition" && help.Name != "isolate":
+		case fault.ScopePackets:
 			for _, target := range targets(link.From, []telemetry.Link{link}) {
 				out = append(out, l.kind(help, target)...)
 			}

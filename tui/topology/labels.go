@@ -8,6 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -154,7 +155,7 @@ func (s *stroke) faultTexts() []string {
 		of = fmt.Sprintf(" %d/%d", s.hurt, s.links)
 	}
 	detail := cmp.Or(f.Brief, f.Detail)
-	if detail == "" && sign == string(FaultSymbol("cut")) { // a cross alone would look like errors
+	if detail == "" && fault.TraitsOf(f.Kind).Cuts { // a cross alone would look like errors
 		return []string{sign + " " + f.Kind + of, sign + " cut" + of, sign + of, sign}
 	}
 	if detail == "" {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -129,7 +130,7 @@ func (n *node) stateLines(width int) (out []line) {
 		add(mark.Word, mark.Ink)
 	}
 	for _, f := range n.faults {
-		if len(out) == 0 || f.Kind != "kill" && f.Kind != "pause" && f.Kind != "stop" {
+		if len(out) == 0 || !fault.TraitsOf(f.Kind).Halts() {
 			kind := fmt.Sprintf("%c %s", FaultSymbol(f.Kind), f.Kind)
 			add(fitting(width, kind+" "+f.Detail, kind), cell.Warn)
 		}

@@ -3,6 +3,7 @@ package topology
 import (
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -78,10 +79,10 @@ const FaultMark = '↯'
 
 // FaultSymbol returns the symbol for a kind of fault.
 func FaultSymbol(kind string) rune {
-	switch kind {
-	case "cut", "partition", "isolate", "kill", "stop":
+	switch traits := fault.TraitsOf(kind); {
+	case traits.Cuts, traits.KeepsDown():
 		return '✗'
-	case "pause":
+	case traits.Freezes:
 		return '‖'
 	}
 	return FaultMark

@@ -19,7 +19,6 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 // NewCommand returns `ddsctl fault`.
@@ -170,7 +169,7 @@ func faultHeal(ctx context.Context, ws *workspace.Workspace, args []string, all 
 
 func sayHealed(con *console.Console, f telemetry.Fault) {
 	text := strings.TrimSpace(strings.Join([]string{f.ID, f.Kind, f.Target, f.Detail}, " "))
-	if f.Kind == string(wire.Request) {
+	if fault.TraitsOf(f.Kind).Scope == fault.ScopeRequests {
 		text += " (" + f.Outcome() + ")"
 	}
 	con.Say("healed %s", text)

@@ -14,7 +14,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 // injectOptions are the options that all kinds of faults have.
@@ -135,7 +134,7 @@ type injector interface {
 func injectAll(ctx context.Context, lab injector, specs []fault.Spec) (all []telemetry.Fault, _ error) {
 	for _, spec := range specs {
 		faults, err := lab.Inject(ctx, spec)
-		if err == nil && spec.Kind == string(wire.Request) {
+		if err == nil && fault.TraitsOf(spec.Kind).Scope == fault.ScopeRequests {
 			faults, err = checkTraffic(ctx, lab, faults)
 		}
 		if err != nil {

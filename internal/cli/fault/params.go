@@ -17,15 +17,6 @@ type paramFlags struct {
 	repeated map[string]*[]string
 }
 
-// takesList reports whether a parameter takes several values with commas.
-func takesList(param string) bool { return param == "port" || param == "on" }
-
-// takesFaultEach reports whether each value of a parameter can get a fault of its own. That is impossible for the names
-// of dns and the paths of io and stress, because a node has at most one of these faults.
-func takesFaultEach(kind, param string) bool {
-	return param == "operation" || param == "network" || kind == "disk" && param == "path"
-}
-
 func addParamFlags(flags *pflag.FlagSet, help fault.Help) paramFlags {
 	f := paramFlags{help: help, single: map[string]*string{}, repeated: map[string]*[]string{}}
 	for _, p := range help.Params {
@@ -34,9 +25,9 @@ func addParamFlags(flags *pflag.FlagSet, help fault.Help) paramFlags {
 			usage += " (required)"
 		}
 		switch {
-		case takesList(p.Name):
+		case p.List:
 			f.repeated[p.Name] = flags.StringArray(p.Name, nil, usage+" (may be repeated)")
-		case takesFaultEach(help.Name, p.Name):
+		case p.FaultEach:
 			f.repeated[p.Name] = flags.StringArray(p.Name, nil, usage+" (may be repeated, for one fault each)")
 		default:
 			f.single[p.Name] = flags.String(p.Name, p.Default, usage)
@@ -58,7 +49,7 @@ func (f paramFlags) values(p fault.Param) (values []string) {
 			values = append(values, v)
 		}
 	}
-	if takesList(p.Name) && len(values) > 1 {
+	if p.List && len(values) > 1 {
 		return []string{strings.Join(values, ",")}
 	}
 	return values

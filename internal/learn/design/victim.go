@@ -1,12 +1,14 @@
 package design
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 )
 
 // addressPlaceholder in the command of a step is the address of the node that the check's fault hits.
@@ -142,9 +144,5 @@ func withoutFaults(c format.Check) format.Check {
 // damagedBy begins the sentence about the data that a check's fault has damaged.
 func (v victim) damagedBy(c format.Check) string {
 	kind := c.Steps[slices.IndexFunc(c.Steps, injects)].Inject[0]
-	verb, known := map[string]string{"kill": "died", "pause": "froze", "isolate": "got cut off"}[kind]
-	if !known {
-		verb = "had the fault " + kind
-	}
-	return fmt.Sprintf("when %s %s", v, verb)
+	return fmt.Sprintf("when %s %s", v, cmp.Or(fault.TraitsOf(kind).Verb, "had the fault "+kind))
 }

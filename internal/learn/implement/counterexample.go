@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/draw/sequence"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -143,9 +144,8 @@ func findingWords(r history.Result) string {
 
 // lastNodeFault returns words such as ", after a was paused", or "".
 func lastNodeFault(t recording) string {
-	verbs := map[string]string{"kill": "killed", "pause": "paused", "restart": "restarted", "stop": "stopped"}
 	for _, f := range slices.Backward(t.faults) {
-		if verb := verbs[f.Kind]; verb != "" {
+		if verb := fault.TraitsOf(f.Kind).Participle; verb != "" {
 			return fmt.Sprintf(", after %s was %s", strings.Join(f.Targets, " and "), verb)
 		}
 	}

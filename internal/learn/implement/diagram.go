@@ -7,6 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/lib/draw/sequence"
 	"github.com/ddsctl/ddsctl/lib/plural"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
@@ -72,12 +73,13 @@ func marks(culprits []sequence.Call, program []string, faults []injected) (list 
 		if f.began.After(last) {
 			continue
 		}
-		over := f.Kind == "restart" || !f.healed.IsZero() && f.healed.Before(first)
+		instant := fault.TraitsOf(f.Kind).Instant
+		over := instant || !f.healed.IsZero() && f.healed.Before(first)
 		if f.began.Before(first) && over && !f.hits(program) {
 			continue // a fault of the program itself may be the reason for what it does later
 		}
 		list = append(list, sequence.Mark{Time: f.began, Text: name})
-		if f.Kind != "restart" && !f.healed.IsZero() && f.healed.Before(last) {
+		if !instant && !f.healed.IsZero() && f.healed.Before(last) {
 			list = append(list, sequence.Mark{Time: f.healed, Text: name + " is healed"})
 		}
 	}

@@ -68,7 +68,7 @@ func (w *recorder) Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fau
 	})
 	w.announce(index, spec, phaseBegan)
 	faults, err := w.Lab.Inject(ctx, spec)
-	over := err != nil || spec.Kind == "restart"
+	over := err != nil || fault.TraitsOf(spec.Kind).Instant
 	w.note(func(t *recording) {
 		for _, f := range faults {
 			t.faults[index].ids = append(t.faults[index].ids, f.ID)

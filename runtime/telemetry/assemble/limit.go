@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
@@ -36,10 +37,10 @@ func (a *Assembler) verifyLimits(s *telemetry.Snapshot, events []engine.Event) {
 
 // reachesLimit reports whether a node is at the limit that a kind of fault sets.
 func (a *Assembler) reachesLimit(kind string, n telemetry.Node, events []engine.Event) bool {
-	switch kind {
-	case "cpu":
+	switch fault.TraitsOf(kind).Limits {
+	case fault.CPU:
 		return n.CPU != nil && n.CPULimit != nil && *n.CPU >= atLimit**n.CPULimit
-	case "memory":
+	case fault.Memory:
 		ranOut := func(e engine.Event) bool { return e.Action == "oom" && a.names[e.ID] == n.Name }
 		return slices.ContainsFunc(events, ranOut)
 	}

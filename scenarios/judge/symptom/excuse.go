@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"github.com/ddsctl/ddsctl/runtime/fault"
 )
 
 // One rule decides whether a known cause excuses a node, for its callers and for its readiness probe: the cause must
@@ -86,7 +88,7 @@ func (k suspect) canCause(c *link, s Symptom) bool {
 	case behindTarget:
 		return true
 	case onLink: // packets that are late or lost make no server answer with an error
-		return s.Status == "" || k.kind == "request" || k.kind == "corrupt"
+		return s.Status == "" || fault.TraitsOf(k.kind).AltersData
 	case inCaller:
 		return !healed
 	case beforeCaller: // the requests that it has held up arrive at once

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/diagram"
 )
@@ -20,7 +21,7 @@ type cause struct {
 
 func causeOf(f telemetry.Fault) cause {
 	k := cause{kind: f.Kind, what: f.Target}
-	if f.Kind == "delay" {
+	if fault.TraitsOf(f.Kind).Delays {
 		for word := range strings.FieldsSeq(f.Detail) {
 			amount, _ := time.ParseDuration(strings.Trim(word, "±,")) // 0 for other words
 			k.delay += amount

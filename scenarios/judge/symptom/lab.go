@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/reqkind"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -186,7 +187,7 @@ func operationsOf(r telemetry.Requests) []operation {
 
 func isCut(l telemetry.Link, s telemetry.Snapshot) bool {
 	return slices.ContainsFunc(s.Faults, func(f telemetry.Fault) bool {
-		return slices.Contains(l.Faults, f.ID) && slices.Contains([]string{"cut", "partition", "isolate"}, f.Kind)
+		return slices.Contains(l.Faults, f.ID) && fault.TraitsOf(f.Kind).Cuts
 	})
 }
 

@@ -20,7 +20,7 @@ type Inject struct {
 }
 
 // lasts reports whether there is a fault afterwards. A restart ends by itself.
-func (i Inject) lasts() bool { return i.Spec.Kind != "restart" }
+func (i Inject) lasts() bool { return !fault.TraitsOf(i.Spec.Kind).Instant }
 
 // named reports whether Snapshots can show that a fault has the targets of this one. They have no labels, and do not
 // say from which links a random one was chosen.

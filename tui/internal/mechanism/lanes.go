@@ -10,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/series"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -221,7 +222,7 @@ func (v *View) period(past history) (history, timeAxis) {
 }
 
 // needsHealing is false for a restart. It ends by itself when the process runs, often before the trouble begins.
-func needsHealing(f telemetry.Fault) bool { return f.Kind != "restart" }
+func needsHealing(f telemetry.Fault) bool { return !fault.TraitsOf(f.Kind).Instant }
 
 // draw labels the axis with its ends, and with the beginning and the end of each fault.
 func (a timeAxis) draw(r cell.Region, past history) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -87,7 +88,7 @@ func (l *Lab) broken(w Workload) float64 {
 		}
 	}
 	for _, f := range l.faults {
-		if f.Kind == "cut" {
+		if fault.TraitsOf(f.Kind).Cuts {
 			worst = max(worst, 0.3)
 		}
 	}
@@ -97,7 +98,7 @@ func (l *Lab) broken(w Workload) float64 {
 func (l *Lab) slowness() float64 {
 	share := 0.0
 	for _, f := range l.faults {
-		if f.Kind == "delay" || strings.HasPrefix(f.Kind, "limit") {
+		if fault.TraitsOf(f.Kind).Delays || strings.HasPrefix(f.Kind, "limit") {
 			share += 0.33
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -52,7 +53,7 @@ func (l *Lab) faulted(key linkKey) (delay float64, lost bool) {
 		if f.Target == key.from+"->"+key.to || f.Target == key.to {
 			text, _, _ := strings.Cut(f.Detail, " ")
 			d, _ := time.ParseDuration(text)
-			delay, lost = delay+d.Seconds(), lost || f.Kind == "cut"
+			delay, lost = delay+d.Seconds(), lost || fault.TraitsOf(f.Kind).Cuts
 		}
 	}
 	return delay, lost || l.gone[key.to]

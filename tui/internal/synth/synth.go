@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -193,7 +194,7 @@ func (l *Lab) fault(kind, target, detail string, nodes ...string) string {
 	l.nextID++
 	l.changed = l.step
 	f := telemetry.Fault{ID: fmt.Sprintf("f%d", l.nextID), Kind: kind, Target: target, Detail: detail, Nodes: nodes, Start: l.now, Verified: "yes"}
-	if kind != "kill" {
+	if !fault.TraitsOf(kind).KeepsDown() {
 		until := l.now.Add(time.Minute)
 		f.Expires = &until
 	}
@@ -217,7 +218,7 @@ func (l *Lab) Heal(id string) {
 		if id != "" && f.ID != id {
 			return false
 		}
-		if f.Kind == "kill" {
+		if fault.TraitsOf(f.Kind).KeepsDown() {
 			for _, n := range f.Nodes {
 				delete(l.gone, n)
 				l.restarts[n] = 4
@@ -267,7 +268,7 @@ func (l *Lab) link(key linkKey, traffic []telemetry.Traffic) telemetry.Link {
 	for _, f := range l.faults {
 		if f.Target == key.from+"->"+key.to || f.Target == key.to+"->"+key.from {
 			link.Faults = append(link.Faults, f.ID)
-			cut = cut || f.Kind == "cut"
+			cut = cut || fault.TraitsOf(f.Kind).Cuts
 		}
 	}
 	rate := 0.0

@@ -138,5 +138,5 @@ func (f Fault) during(outer []string) Fault {
 // Restarts reports whether a fault ends the process of one of some nodes.
 func Restarts(spec fault.Spec, nodes []string) bool {
 	hit := slices.ContainsFunc(spec.Targets, func(node string) bool { return slices.Contains(nodes, node) })
-	return hit && slices.Contains([]string{"kill", "stop", "restart"}, spec.Kind)
+	return hit && fault.TraitsOf(spec.Kind).EndsProcess
 }

@@ -82,19 +82,7 @@ func named(word string) *Diagnosis {
 }
 
 // diagnose returns what a fault looks like, or nil if users cannot feel it.
-func diagnose(spec fault.Spec) *Diagnosis {
-	switch p := spec.Params; {
-	case spec.Kind == "stress" && p["memory"] != "":
-		return named("memory")
-	case spec.Kind == "stress" && p["io"] != "":
-		return named("io")
-	case spec.Kind == "io" && p["fail"] == "enospc":
-		return named("full")
-	case spec.Kind == "corrupt" && p["checksum"] != "right": // the receiver's kernel drops the packet
-		return named("lossy")
-	}
-	return named(spec.Kind)
-}
+func diagnose(spec fault.Spec) *Diagnosis { return named(spec.Resembles()) }
 
 // Answer names the place and the kind of a fault. For a fault on links, two names are the link between them, in either
 // direction, and one name is all links of that node.

@@ -276,7 +276,7 @@ func (c Case) Truth() Answer {
 	}
 	spec, _ := fault.Parse(c.Fault) // it was validated
 	place := spec.Targets
-	if spec.Kind == "partition" {
+	if fault.TraitsOf(spec.Kind).Scope == fault.ScopeGroups {
 		place = place[:1] // the group that is cut off
 	}
 	return Answer{Place: names(strings.Join(place, " ")), Diagnosis: diagnose(spec)}

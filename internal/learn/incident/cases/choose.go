@@ -56,10 +56,10 @@ func Optional(all []Case) (names []string) {
 
 func (m Machine) injects(words []string) bool {
 	spec, _ := fault.Parse(words) // it was validated
-	switch spec.Kind {
-	case "clock", "io":
+	switch traits := fault.TraitsOf(spec.Kind); {
+	case traits.Traces:
 		return m.Arch == "amd64" || m.Arch == "x86_64"
-	case "pause", "cpu", "memory": // they need control groups
+	case traits.NeedsCgroups():
 		return !m.Rootless || m.CgroupVersion == "2"
 	}
 	kind, _ := fault.Lookup(spec.Kind)

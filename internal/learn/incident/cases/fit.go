@@ -20,9 +20,9 @@ func (c Case) Fitted(used map[string]float64) Case {
 	cause, _ := fault.Parse(c.Fault) // both were validated, or are missing
 	decoy, _ := fault.Parse(c.Decoy)
 	threads, _ := strconv.ParseFloat(cause.Params["cpu"], 64)
-	sharesLimit := cause.Kind == "stress" && decoy.Kind == "cpu" && slices.Equal(cause.Targets, decoy.Targets)
+	sharesLimit := fault.TraitsOf(decoy.Kind).Limits == fault.CPU && slices.Equal(cause.Targets, decoy.Targets)
 	switch {
-	case cause.Kind == "cpu":
+	case fault.TraitsOf(cause.Kind).Limits == fault.CPU:
 		c.Fault = lowered(c.Fault, starvedShare, used)
 	case sharesLimit && threads > 1:
 		// The node alone has plenty, but less than it needs once it shares the limit with these threads.
@@ -44,5 +44,5 @@ func lowered(words []string, factor float64, used map[string]float64) []string {
 	if cores == stated {
 		return words
 	}
-	return slices.Concat([]string{"cpu"}, spec.Targets, []string{"--cores", strconv.FormatFloat(cores, 'g', 2, 64)})
+	return slices.Concat(words[:1], spec.Targets, []string{"--cores", strconv.FormatFloat(cores, 'g', 2, 64)})
 }
