@@ -23,7 +23,7 @@ func Steps(p *output.Progress) launch.Show {
 func showImage(p *output.Progress, stages map[string]string, i engine.ImageProgress) {
 	key, label := "image "+i.Image, "image "+i.Image
 	if i.Stage == engine.StageReady {
-		if i.Text == "present" {
+		if i.Text == engine.ImagePresent {
 			p.Drop(key) // nothing happened
 		} else {
 			p.Update(key, label, output.Done, i.Text)

@@ -36,6 +36,8 @@ type Problem struct {
 	Excerpt string `json:"excerpt,omitempty"`
 	// Untrusted describes what only a trusted lab may do, if that is the problem.
 	Untrusted string `json:"-"`
+	// UnknownKey is the key that the format does not have, if that is the problem.
+	UnknownKey string `json:"-"`
 }
 
 // Place returns FILE:LINE:COLUMN, or the parts of it that are known.

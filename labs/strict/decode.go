@@ -282,11 +282,13 @@ func (d *decoder) mapping(node ast.Node, to reflect.Value, path string) {
 func empty(node ast.Node) bool { return node == nil || node.Type() == ast.NullType }
 
 func (d *decoder) unknown(at place, path, key string, known []string) {
+	advice := "the known keys are: " + strings.Join(known, ", ")
 	if near := spelling.Nearest(key, known); near != "" {
-		d.refuse(at, path, "unknown key %q; did you mean %q?", key, near)
-		return
+		advice = fmt.Sprintf("did you mean %q?", near)
 	}
-	d.refuse(at, path, "unknown key %q; the known keys are: %s", key, strings.Join(known, ", "))
+	p := d.mark(at, path, "unknown key %q; %s", key, advice)
+	p.UnknownKey = key
+	d.problems = append(d.problems, p)
 }
 
 // dictionary decodes a mapping whose keys are names.

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -30,7 +29,7 @@ func RunCluster(ctx context.Context, connect func(context.Context) (Cluster, err
 		info, err = cluster.Info(ctx)
 	}
 	if err != nil {
-		results := []Result{{"cluster", Failed, err.Error(), hint.Of(err)}}
+		results := []Result{{"cluster", Failed, err.Error(), NextStep(err)}}
 		for _, name := range []string{"version", "nodes", "permissions", "storage", "network policies", "sidecars"} {
 			results = append(results, Result{name, Skipped, "the cluster does not respond", ""})
 		}
@@ -63,7 +62,7 @@ func permissions(ctx context.Context, cluster Cluster) Result {
 	forbidden, err := cluster.Forbidden(ctx)
 	switch {
 	case err != nil:
-		return Result{"permissions", Warning, err.Error(), hint.Of(err)}
+		return Result{"permissions", Warning, err.Error(), NextStep(err)}
 	case len(forbidden) > 0 && !slices.ContainsFunc(forbidden, func(p string) bool { return !strings.HasSuffix(p, "/portforward") }):
 		return Result{"permissions", Warning, "not allowed: " + strings.Join(forbidden, ", "), "labs run without it, but their ports on 127.0.0.1 do not respond"}
 	case len(forbidden) > 0:
@@ -76,7 +75,7 @@ func storage(ctx context.Context, cluster Cluster) Result {
 	class, err := cluster.Storage(ctx)
 	switch {
 	case err != nil:
-		return Result{"storage", Warning, err.Error(), hint.Of(err)}
+		return Result{"storage", Warning, err.Error(), NextStep(err)}
 	case class == "":
 		return Result{"storage", Warning, "no default storage class", "labs with volumes would wait forever: mark a storage class as the default"}
 	}

@@ -70,7 +70,7 @@ func Run(ctx context.Context, host Host, connect func(context.Context) (Engine, 
 		info, err = eng.Info(ctx)
 	}
 	if err != nil {
-		results = append(results, Result{"engine", Failed, err.Error(), hint.Of(err)})
+		results = append(results, Result{"engine", Failed, err.Error(), NextStep(err)})
 		for _, name := range []string{"engine API", "engine platform", "engine memory", "control groups", "base image"} {
 			results = append(results, Result{name, Skipped, "the engine does not respond", ""})
 		}
@@ -103,10 +103,13 @@ func temporaryFiles(host Host) Result {
 	return Result{name, OK, fmt.Sprintf("%s free in %s", gib(int64(free)), host.TempDir), ""}
 }
 
+// NextStep returns the hint of an error for a Result, without the advice to run these checks.
+func NextStep(err error) string { return hint.Without(err, hint.Doctor) }
+
 func installation(info engine.Info) Result {
 	text := strings.TrimSpace(fmt.Sprintf("%s %s at %s", info.Name, info.Version, info.Address))
 	if err := cmp.Or(diagnosis.Snap(info), diagnosis.Remap(info)); err != nil {
-		return Result{"engine", Failed, text + ": " + err.Error(), hint.Of(err)}
+		return Result{"engine", Failed, text + ": " + err.Error(), NextStep(err)}
 	}
 	return Result{"engine", OK, text, ""}
 }
@@ -149,7 +152,7 @@ func base(ctx context.Context, host Host, eng Engine, goos string) Result {
 	case err == nil:
 		return Result{name, OK, baseImage + " is available", ""}
 	case !errors.Is(err, engine.ErrNotFound):
-		return Result{name, Warning, err.Error(), hint.Of(err)}
+		return Result{name, Warning, err.Error(), NextStep(err)}
 	case goos != "linux": // the tool exists only there
 		return Result{name, OK, baseImage + " is not available yet; it will be pulled from Docker Hub", ""}
 	}

@@ -1,16 +1,13 @@
 package doctor
 
-import (
-	"github.com/ddsctl/ddsctl/lib/hint"
-	"github.com/ddsctl/ddsctl/runtime/supply/program"
-)
+import "github.com/ddsctl/ddsctl/runtime/supply/program"
 
 // Program reports the source of the Linux program for containers. err is the reason if there is none. Most labs cannot
 // start without it.
 func Program(found program.Prospect, err error) Result {
 	const name = "program for containers"
 	if err != nil {
-		return Result{name, Failed, err.Error(), hint.Of(err)}
+		return Result{name, Failed, err.Error(), NextStep(err)}
 	}
 	result := Result{name, OK, found.Text, ""}
 	if !found.Ready {

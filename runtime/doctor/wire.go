@@ -17,7 +17,7 @@ func Wire(offers wire.Capabilities, err error) []Result {
 		err = hint.Wrap(errors.New(diagnosis.Rootless), diagnosis.RootlessAdvice)
 	}
 	if err != nil {
-		return []Result{{"links", Warning, fmt.Sprintf("labs run without link faults and link figures: %v", err), hint.Of(err)}}
+		return []Result{{"links", Warning, fmt.Sprintf("labs run without link faults and link figures: %v", err), NextStep(err)}}
 	}
 	const (
 		tables  = "use an engine whose kernel has nftables (Linux 5.12 or later, CONFIG_NF_TABLES)"

@@ -65,6 +65,9 @@ type ImageProgress struct {
 	Total   int64
 }
 
+// ImagePresent is the Text at StageReady if the image was there already.
+const ImagePresent = "present"
+
 // The stages of preparing an image.
 const (
 	StagePull      = "pull"

@@ -27,10 +27,21 @@ func Standings(records []wire.Record, states []wire.State) []telemetry.Fault {
 	return all
 }
 
+// OfLink returns the kind, the target and the strength of a link fault as they are shown to users.
+func OfLink(link wire.Fault) telemetry.Fault {
+	f := telemetry.Fault{Kind: linkKind(link), Target: link.Target(), Detail: link.Detail(), Brief: link.Brief()}
+	if TraitsOf(f.Kind).Delays {
+		f.Delay, f.Jitter = link.Delay, link.Jitter
+	}
+	return f
+}
+
 func ofState(s wire.State) telemetry.Fault {
-	return telemetry.Fault{ID: s.ID, Kind: linkKind(s.Fault), Target: s.Fault.Target(), Nodes: s.Nodes, Detail: s.Detail(), Start: s.Start,
-		Expires: s.Expires, Backstop: s.Fault.Backstop, Verified: string(cmp.Or(s.Verified, wire.Unknown)),
-		Hits: s.Hits.Count, Held: s.Hits.Held, Caller: s.Hits.Caller, Refused: s.Hits.Refused, Brief: s.Fault.Brief()}
+	f := OfLink(s.Fault)
+	f.ID, f.Nodes, f.Start, f.Expires, f.Backstop = s.ID, s.Nodes, s.Start, s.Expires, s.Backstop
+	f.Verified = string(cmp.Or(s.Verified, wire.Unknown))
+	f.Hits, f.Held, f.Caller, f.Refused = s.Hits.Count, s.Hits.Held, s.Hits.Caller, s.Hits.Refused
+	return f
 }
 
 func ofRecord(r wire.Record, u undo) telemetry.Fault {

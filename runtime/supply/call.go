@@ -116,7 +116,7 @@ func (c *call) ensure(ctx context.Context, by *task, ref string) (string, error)
 
 // The ways in which an image was provided.
 const (
-	present      = "present"
+	present      = engine.ImagePresent
 	pulled       = "pulled"
 	built        = "built"
 	bootstrapped = "bootstrapped"

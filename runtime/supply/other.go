@@ -114,7 +114,8 @@ func (c *call) buildSection(ctx context.Context, t *task, r Request) (id, how st
 	id, err = c.build(ctx, t, spec, func() (string, bool, error) { return c.current(ctx, r, hash) })
 	if err != nil {
 		if hint.Of(err) == "" && ctx.Err() == nil {
-			err = hint.Wrap(err, "the lines above are the last ones of the build; check the folder %s", r.Build.Context)
+			err = hint.Output.Wrap(err,
+				"the lines above are the last ones of the build; check the folder %s", r.Build.Context)
 		}
 		return "", "", err
 	}

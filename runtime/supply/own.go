@@ -56,7 +56,7 @@ func (c *call) ownFolder(ctx context.Context, t *task, r Request, name string) (
 		return "", "", err
 	}
 	if err != nil {
-		return "", "", diagnosis.Mirror(hint.Wrap(err, "the lines above are the last ones of the build; "+
+		return "", "", diagnosis.Mirror(hint.Output.Wrap(err, "the lines above are the last ones of the build; "+
 			"`ddsctl image build %s` tries again, and `ddsctl doctor` checks what a build needs", name))
 	}
 	return id, built, nil
@@ -106,7 +106,7 @@ func (c *call) build(ctx context.Context, t *task, spec engine.BuildSpec, alread
 	id, err := c.engine.BuildImage(ctx, spec, c.say)
 	c.tidy(ctx, label, before)
 	if err != nil {
-		return "", err
+		return "", BuildError{err}
 	}
 	image, err := c.engine.Image(ctx, spec.Tag) // the ID under which the image will be found next time
 	if err != nil {
@@ -114,6 +114,12 @@ func (c *call) build(ctx context.Context, t *task, spec engine.BuildSpec, alread
 	}
 	return image.ID, nil
 }
+
+// BuildError means that the engine has tried to build an image, and has failed.
+type BuildError struct{ Err error }
+
+func (e BuildError) Error() string { return e.Err.Error() }
+func (e BuildError) Unwrap() error { return e.Err }
 
 // proxies passes the proxies of the environment to the build; the engine's client adds those of Docker's configuration.
 func (c *call) proxies(spec *engine.BuildSpec) {

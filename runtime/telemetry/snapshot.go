@@ -244,6 +244,9 @@ type Fault struct {
 	Brief   string     `json:"brief,omitempty"`  // 100ms: a shorter form of Detail, if there is one
 	Start   time.Time  `json:"start"`
 	Expires *time.Time `json:"expires,omitempty"` // nil means until it is healed
+	// Delay and Jitter are the amounts of a fault that delays every packet. Read them with Delays.
+	Delay  time.Duration `json:"delay_ns,omitempty"`
+	Jitter time.Duration `json:"jitter_ns,omitempty"`
 	// Backstop means that a step of a lesson, a check or a scenario will heal the fault. It only lasts until Expires if
 	// that process is killed.
 	Backstop bool `json:"backstop,omitempty"`

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/control"
@@ -68,7 +67,7 @@ func (c *Client) Inject(ctx context.Context, f Fault) (State, error) {
 		return state, err
 	}
 	err := c.to.Call(ctx, MethodInject, f, &state)
-	if _, refused := errors.AsType[*control.Error](err); refused && strings.HasPrefix(err.Error(), MethodInject+": ") {
+	if _, refused := errors.AsType[*control.Error](err); refused {
 		err = cmp.Or(errors.Unwrap(err), err) // the method's name means nothing to the user
 	}
 	return state, err

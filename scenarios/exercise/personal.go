@@ -116,9 +116,11 @@ func otherFault(spec fault.Spec, parameters map[string]string, s Sample) string 
 		}
 	}
 	delay, err := time.ParseDuration(spec.Params["delay"])
-	if fault.TraitsOf(spec.Kind).Delays && err == nil && !seen(func(f telemetry.Fault) bool {
-		return slices.Contains(strings.Fields(strings.ReplaceAll(f.Detail, ",", " ")), delay.String())
-	}) {
+	hasDelay := func(f telemetry.Fault) bool {
+		mean, _ := f.Delays()
+		return mean == delay
+	}
+	if fault.TraitsOf(spec.Kind).Delays && err == nil && !seen(hasDelay) {
 		return "no link had a delay of " + delay.String()
 	}
 	return ""

@@ -62,7 +62,7 @@ func (p *player) put(spec fault.Spec) ([]string, error) {
 		if err != nil {
 			return ids, err
 		}
-		ids = append(ids, p.stand(&standing{link: link, Fault: telemetry.Fault{Kind: spec.Kind, Target: f.Target(), Detail: f.Detail()}}, spec.For))
+		ids = append(ids, p.stand(&standing{link: link, Fault: fault.OfLink(f)}, spec.For))
 	}
 	return ids, nil
 }

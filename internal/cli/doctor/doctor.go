@@ -7,7 +7,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/adrg/xdg"
@@ -18,7 +17,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/workspace/preflight"
-	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/doctor"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/launch"
@@ -117,8 +115,7 @@ func check(ctx context.Context, ws *workspace.Workspace, noWire bool) error {
 		return ctx.Err()
 	}
 	rows := make([][]string, 0, len(results))
-	for i, r := range results {
-		results[i].Next = strings.TrimSuffix(r.Next, "; `ddsctl doctor` checks more") // the advice for other commands
+	for _, r := range results {
 		rows = append(rows, []string{r.Check, string(r.State), r.Text})
 	}
 	if err := ws.Print(results, []string{"CHECK", "STATE", "FOUND"}, rows); err != nil {
@@ -173,7 +170,7 @@ func clusterImages(ctx context.Context, ws *workspace.Workspace, unreachable err
 	}
 	destination, err := ws.ImageDestination(ctx)
 	if err != nil {
-		return doctor.Result{Check: "images", State: doctor.Warning, Text: err.Error(), Next: hint.Of(err)}
+		return doctor.Result{Check: "images", State: doctor.Warning, Text: err.Error(), Next: doctor.NextStep(err)}
 	}
 	return doctor.Result{Check: "images", State: doctor.OK, Text: "built on this machine, for " + destination}
 }

@@ -18,7 +18,8 @@ import (
 func TestNoCodeComparesTheNameOfAFaultKind(t *testing.T) {
 	t.Chdir(root)
 	for _, s := range sources(t) {
-		if strings.HasSuffix(s.file, "_test.go") || strings.HasPrefix(s.file, "runtime/fault/") {
+		readsOldFiles := strings.HasSuffix(s.file, "/migrate.go") // their kinds are fixed
+		if readsOldFiles || strings.HasSuffix(s.file, "_test.go") || strings.HasPrefix(s.file, "runtime/fault/") {
 			continue
 		}
 		for _, at := range comparedKinds(t, s.file, read(t, s.file)) {

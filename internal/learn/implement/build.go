@@ -85,9 +85,7 @@ func (r *containers) buildImage(ctx context.Context) error {
 	failed := explainedFailure{
 		failure: "the Dockerfile does not build, or its program cannot be started",
 		cause:   causeIn(workbench.CleanLines(text)),
-	}
-	if next := hint.Of(err); !strings.HasPrefix(next, "the lines above") {
-		failed.advice = next
+		advice:  hint.Without(err, hint.Output),
 	}
 	if file, err := keepLog(r.project(), text); err == nil { // the output has its last lines anyway
 		failed.advice = strings.TrimSpace(failed.advice + "\nThe whole log is in " + file)

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/doctor"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -116,7 +115,8 @@ func Explain(ctx context.Context, client any, err error) error {
 }
 
 func mayHideFullDisk(err error) bool {
-	return err != nil && strings.Contains(err.Error(), "build image ") && !errors.Is(err, diagnosis.FullDisk)
+	_, ofBuild := errors.AsType[supply.BuildError](err)
+	return ofBuild && !errors.Is(err, diagnosis.FullDisk)
 }
 
 func passed(check, text string) doctor.Result {
@@ -129,5 +129,5 @@ func skipped(check, why string) doctor.Result {
 
 func problem(check string, state doctor.State, err error) doctor.Result {
 	text := strings.Join(strings.Fields(err.Error()), " ") // it is a cell of a table
-	return doctor.Result{Check: check, State: state, Text: text, Next: hint.Of(err)}
+	return doctor.Result{Check: check, State: state, Text: text, Next: doctor.NextStep(err)}
 }

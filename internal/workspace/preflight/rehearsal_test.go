@@ -84,7 +84,7 @@ func TestEachObstacleHasItsOwnAdvice(t *testing.T) {
 }
 
 func TestAFailedBuildIsBlamedOnTheDiskOnlyIfItIsFull(t *testing.T) {
-	failed := hint.Wrap(errors.New("build image ddsctl/redis: At least one invalid signature"), "try again")
+	failed := hint.Wrap(supply.BuildError{Err: errors.New("At least one invalid signature")}, "try again")
 	for free, want := range map[int64]string{20 << 20: "enlarge that disk", 9 << 30: "try again"} {
 		c := campus{free: free}.started(t)
 		require.NoError(t, c.PullImage(t.Context(), supply.Base, nil))

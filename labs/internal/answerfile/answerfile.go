@@ -83,7 +83,7 @@ func withPlaceOfAnswer(err error) error {
 	const unknown = `unknown key "answer"`
 	problems, _ := errors.AsType[diag.Problems](err)
 	for i, p := range problems {
-		if strings.HasPrefix(p.Text, unknown) {
+		if p.UnknownKey == "answer" {
 			problems[i].Text = unknown + ": write the right choice directly under the exercise's id, beside explanation"
 		}
 	}

@@ -63,7 +63,10 @@ func (c *Client) noEngineBehind(response error) error {
 
 // stuck returns engine.ErrUnreachable for a socket that accepts connections.
 func (c *Client) stuck(cause error) error {
-	return hint.Wrap(fmt.Errorf("%w at %s (%s): %w", engine.ErrUnreachable, c.endpoint.Host, c.endpoint.source, cause),
-		"wait if it is starting, or restart the engine (%s), or name another one with DOCKER_HOST or --host; "+
-			"`ddsctl doctor` checks more", adviceFor(runtime.GOOS).restart)
+	err := fmt.Errorf("%w at %s (%s): %w", engine.ErrUnreachable, c.endpoint.Host, c.endpoint.source, cause)
+	return withDoctor(hint.Wrap(err,
+		"wait if it is starting, or restart the engine (%s), or name another one with DOCKER_HOST or --host",
+		adviceFor(runtime.GOOS).restart))
 }
+
+func withDoctor(err error) error { return hint.Doctor.Add(err, "`ddsctl doctor` checks more") }

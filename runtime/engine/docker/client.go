@@ -154,8 +154,8 @@ func (c *Client) wrap(err error, format string, args ...any) error {
 		if login := sshLogin(c.endpoint.Host); login != "" {
 			return hint.Wrap(err, "`%s docker version` has to work without asking for a password: use a key, and ssh-agent if the key has a passphrase", login)
 		}
-		return hint.Wrap(err, "%s, or name the engine with DOCKER_HOST or --host; `ddsctl doctor` checks more",
-			adviceFor(runtime.GOOS).start)
+		return withDoctor(hint.Wrap(err, "%s, or name the engine with DOCKER_HOST or --host",
+			adviceFor(runtime.GOOS).start))
 	case notFromAnEngine(err):
 		return c.noEngineBehind(err)
 	case diagnosis.LacksSpace(err):

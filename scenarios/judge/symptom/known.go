@@ -3,10 +3,8 @@ package symptom
 import (
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/diagram"
 )
@@ -20,14 +18,8 @@ type cause struct {
 }
 
 func causeOf(f telemetry.Fault) cause {
-	k := cause{kind: f.Kind, what: f.Target}
-	if fault.TraitsOf(f.Kind).Delays {
-		for word := range strings.FieldsSeq(f.Detail) {
-			amount, _ := time.ParseDuration(strings.Trim(word, "±,")) // 0 for other words
-			k.delay += amount
-		}
-	}
-	return k
+	delay, jitter := f.Delays()
+	return cause{kind: f.Kind, what: f.Target, delay: delay + jitter}
 }
 
 // causes has the time at which each cause was last seen.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -51,8 +50,7 @@ type outcome struct {
 func (l *Lab) faulted(key linkKey) (delay float64, lost bool) {
 	for _, f := range l.faults {
 		if f.Target == key.from+"->"+key.to || f.Target == key.to {
-			text, _, _ := strings.Cut(f.Detail, " ")
-			d, _ := time.ParseDuration(text)
+			d, _ := f.Delays()
 			delay, lost = delay+d.Seconds(), lost || fault.TraitsOf(f.Kind).Cuts
 		}
 	}
