@@ -182,13 +182,11 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 		}
 	}
 	box := sandbox.Sandbox(r.Source.Sandbox)
+	copier := copies.NewCopier(client, box, r.Data)
+	defer ws.sayFlaws(copier)
 	if !r.DryRun {
-		notes, err := copies.Prepare(ctx, box, spec.Project, r.Data)
-		if err != nil {
+		if err := ws.copyMounts(ctx, copier, spec.Project); err != nil {
 			return err
-		}
-		for _, note := range notes {
-			ws.Say("note: %s", note)
 		}
 	}
 	if mountsAgain := r.Scale == nil && !e.Kept; mountsAgain && !r.DryRun {
@@ -235,7 +233,8 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 		}
 	}
 	options := launch.UpOptions{Scale: r.Scale, Helpers: helpers, UpOptions: lifecycle.UpOptions{
-		ForceRecreate: r.ForceRecreate, NoWait: r.NoWait, DryRun: r.DryRun, KeepNodes: e.Kept, FillVolume: r.Data.Fill}}
+		ForceRecreate: r.ForceRecreate, NoWait: r.NoWait, DryRun: r.DryRun, KeepNodes: e.Kept,
+		FillVolume: copier.FillVolume(showCopying(progress))}}
 	e.Result, err = ws.Launcher().Up(ctx, spec, options, steps)
 	if err == nil && e.Kept && !r.DryRun && e.Before.Condition == Stopped {
 		err = e.resumeOrphans(ctx, steps)

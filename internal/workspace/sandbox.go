@@ -2,11 +2,11 @@ package workspace
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"
 	"github.com/ddsctl/ddsctl/scenarios/copies"
@@ -14,8 +14,9 @@ import (
 
 // InSandbox calls use with a workspace in which each lab that starts is a private copy (see package sandbox), and in
 // which no other lab can be found. That also holds for the workspaces and processes that get its Config. Afterwards it
-// removes the copies with their volumes and images, and the sandbox's folder, even if ctx has ended.
-func (ws *Workspace) InSandbox(ctx context.Context, use func(*Workspace) error) (err error) {
+// removes the copies with their volumes and images, and the sandbox's folder, even if ctx has ended. If that fails, it
+// only warns, because the result of use still holds.
+func (ws *Workspace) InSandbox(ctx context.Context, use func(*Workspace) error) error {
 	client, err := ws.Reach(ctx)
 	if err != nil {
 		return err
@@ -30,8 +31,11 @@ func (ws *Workspace) InSandbox(ctx context.Context, use func(*Workspace) error) 
 	}
 	defer func() {
 		progress := ws.Progress()
-		defer progress.Close()
-		err = errors.Join(err, owner.End(ctx, console.Steps(progress)))
+		failure := owner.End(ctx, console.Steps(progress))
+		progress.Close()
+		if failure != nil {
+			ws.Warn(strings.TrimSpace(failure.Error() + "\n" + hint.Of(failure)))
+		}
 	}()
 
 	if err := owner.Sandbox.Allow(ws.AllowHosts); err != nil {

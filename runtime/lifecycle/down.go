@@ -41,8 +41,8 @@ const (
 	// if many containers leave together. It then refuses to remove the empty network until it is restarted:
 	// https://github.com/moby/moby/issues/42119. A low number makes that rarer, but cannot rule it out.
 	fewLeavers = 4
-	// privateLeavers applies to a private copy on such an engine. An experiment removes up to 24 copies, and loses its
-	// verdict if one of their networks stays.
+	// privateLeavers applies to a private copy on such an engine. An experiment removes up to 24 copies, and each
+	// could leave a network behind.
 	privateLeavers = 1
 )
 

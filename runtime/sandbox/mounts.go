@@ -1,7 +1,6 @@
 package sandbox
 
 import (
-	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -20,7 +19,7 @@ import (
 const (
 	// mountsFolder has the copies of mounted files, each below the absolute path of its original.
 	mountsFolder = "mounts"
-	// copiedFolder has a file for each original that was copied.
+	// copiedFolder has a file for each original that was copied, which contains its path.
 	copiedFolder = "copied"
 	// originalExtension is set on a bind mount of a copy. It has the original source.
 	originalExtension = "x-ddsctl-original"
@@ -111,69 +110,85 @@ func (s Sandbox) mirror(original string) string {
 	return s.Path(mountsFolder, strings.ReplaceAll(volume, ":", ""), original[len(volume):])
 }
 
-// CopyMounts copies the files that the bind mounts of an isolated project need. It copies each source only once, so a
-// recreated container finds what its predecessor has written. It returns the files that it may not read.
-// asRoot, if set, copies a folder again if this user cannot give all of its files their contents and owners.
-func (s Sandbox) CopyMounts(ctx context.Context, project *types.Project, asRoot func(from, to string) error) (
-	unreadable []string, err error,
-) {
+// Mounted is a file or a folder of the original that the bind mounts of a copy need.
+type Mounted struct {
+	Original, Copy string
+	// Omit has the paths below it that were copied earlier, relative to it.
+	Omit []string
+}
+
+// Uncopied returns what must still be copied before an isolated project starts. Each source is copied only once, so a
+// recreated container finds what its predecessor has written. Call MarkCopied after each.
+func (s Sandbox) Uncopied(project *types.Project) (all []Mounted) {
+	var originals []string
 	for _, m := range binds(project) {
-		original, isCopy := m.Extensions[originalExtension].(string)
-		if !isCopy || s.hasCopied(original) {
-			continue
+		if original, isCopy := m.Extensions[originalExtension].(string); isCopy && !s.hasCopied(original) {
+			originals = append(originals, original)
 		}
-
-		skipped, err := copyTree(ctx, original, m.Source, readable, s.isMarked)
-		if err == nil && asRoot != nil && needsRoot(original) {
-			skipped, err = nil, asRoot(original, m.Source)
-		}
-		if err == nil {
-			err = os.MkdirAll(s.Path(copiedFolder), 0o700)
-		}
-		if err == nil {
-			err = os.WriteFile(s.copiedMark(original), nil, 0o600)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("copy the mounted %s: %w", original, err)
-		}
-		unreadable = append(unreadable, skipped...)
 	}
-	return unreadable, nil
+
+	for _, original := range outermost(originals) {
+		all = append(all, Mounted{Original: original, Copy: s.mirror(original), Omit: s.copiedBelow(original)})
+	}
+	return all
 }
 
-// MountFolders returns the folders that CopyMounts fills. Once they are removed, it copies the originals again.
+// MountedIn returns the sources of a project's bind mounts in a folder, relative to it. None is inside another.
+func MountedIn(folder string, project *types.Project) (sources []string) {
+	var all []string
+	for _, m := range binds(project) {
+		if source := resolved(m.Source); contains(resolved(folder), source) {
+			all = append(all, source)
+		}
+	}
+
+	for _, source := range outermost(all) {
+		relative, _ := Inside(folder, source)
+		sources = append(sources, relative)
+	}
+	return sources
+}
+
+// outermost returns the paths that are not inside another one, sorted.
+func outermost(all []string) (outer []string) {
+	for _, path := range slices.Sorted(slices.Values(all)) {
+		if !slices.ContainsFunc(outer, func(folder string) bool { return contains(folder, path) }) {
+			outer = append(outer, path)
+		}
+	}
+	return outer
+}
+
+// MarkCopied records that the copy of a mount is complete.
+func (s Sandbox) MarkCopied(m Mounted) error {
+	if err := os.MkdirAll(s.Path(copiedFolder), 0o700); err != nil {
+		return err
+	}
+	return os.WriteFile(s.copiedMark(m.Original), []byte(m.Original), 0o600)
+}
+
+// MountFolders returns the folders with the copies of mounts. Once they are removed, all mounts are Uncopied again.
 func (s Sandbox) MountFolders() []string { return []string{s.Path(copiedFolder), s.Path(mountsFolder)} }
-
-// needsRoot reports whether a path is a folder with files of another user, which only root can copy as they are.
-func needsRoot(folder string) (found bool) {
-	if info, err := os.Stat(folder); err != nil || !info.IsDir() || os.Getuid() == 0 {
-		return false
-	}
-
-	_ = filepath.WalkDir(folder, func(_ string, entry fs.DirEntry, _ error) error {
-		if entry == nil {
-			return nil
-		}
-		if info, err := entry.Info(); err == nil && !isMine(info) {
-			found = true
-			return fs.SkipAll
-		}
-		return nil
-	})
-	return found
-}
 
 func (s Sandbox) copiedMark(original string) string {
 	return s.Path(copiedFolder, fmt.Sprintf("%x", sha256.Sum256([]byte(original))))
 }
 
-func (s Sandbox) isMarked(original string) bool {
-	_, err := os.Stat(s.copiedMark(original))
-	return err == nil
-}
-
 // hasCopied reports whether a path, or a folder that contains it, was copied.
 func (s Sandbox) hasCopied(original string) bool {
+	_, err := os.Stat(s.copiedMark(original))
 	parent := filepath.Dir(original)
-	return s.isMarked(original) || (parent != original && s.hasCopied(parent))
+	return err == nil || (parent != original && s.hasCopied(parent))
+}
+
+// copiedBelow returns the paths in a folder that were copied, relative to it.
+func (s Sandbox) copiedBelow(folder string) (copied []string) {
+	marks, _ := os.ReadDir(s.Path(copiedFolder)) // the first copy creates it
+	for _, mark := range marks {
+		original, _ := os.ReadFile(s.Path(copiedFolder, mark.Name()))
+		if relative, isInside := paths.Host.Inside(folder, string(original)); isInside && len(original) > 0 {
+			copied = append(copied, relative)
+		}
+	}
+	return copied
 }

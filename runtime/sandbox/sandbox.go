@@ -15,6 +15,8 @@ import (
 	"strings"
 
 	"github.com/adrg/xdg"
+
+	"github.com/ddsctl/ddsctl/lib/filetree"
 )
 
 // Sandbox is the path of a temporary folder. All processes that know the path make the same copy of a project. The
@@ -61,7 +63,7 @@ func List() (all []Sandbox) {
 			if !entry.IsDir() || !s.IsValid() {
 				continue
 			}
-			if info, err := entry.Info(); err == nil && isMine(info) {
+			if info, err := entry.Info(); err == nil && filetree.CurrentUser().Owns(info) {
 				all = append(all, s)
 			}
 		}

@@ -23,9 +23,10 @@ func isolated(t *testing.T, s Sandbox, project *types.Project) []string {
 	project.Name = s.Name("shop")
 	notes, err := s.Isolate(t.Context(), project)
 	require.NoError(t, err)
-	unreadable, err := s.CopyMounts(t.Context(), project, nil)
-	require.NoError(t, err)
-	require.Empty(t, unreadable)
+	for _, m := range s.Uncopied(project) {
+		require.NoError(t, CopyAsIs(t.Context(), m.Original, m.Copy))
+		require.NoError(t, s.MarkCopied(m))
+	}
 	return notes
 }
 

@@ -3,13 +3,30 @@ package copies
 import (
 	"context"
 	"crypto/rand"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"strings"
+	"sync"
 
+	"github.com/ddsctl/ddsctl/labs/origin"
+	"github.com/ddsctl/ddsctl/lib/filetree"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/helper"
+	"github.com/ddsctl/ddsctl/runtime/owner"
+	"github.com/ddsctl/ddsctl/runtime/sandbox"
 	"github.com/ddsctl/ddsctl/runtime/supply"
+)
+
+// filesProject is the project of the containers that work on a sandbox's files. Like a copy, it has the sandbox's
+// suffix, so it is removed with the copies.
+const filesProject = "ddsctl-files"
+
+// The paths of a job's mounts.
+const (
+	fromPath = "/from"
+	toPath   = "/to"
 )
 
 // runner is an engine that runs a single command in a new container. A cluster is none.
@@ -18,33 +35,94 @@ type runner interface {
 	RunContainer(ctx context.Context, spec engine.ContainerSpec, stdout, stderr io.Writer) (int, error)
 }
 
-// runAsRoot runs a command in a short-lived container without a network, where it can read and write the files of all
-// users in some mounts.
-func runAsRoot(ctx context.Context, e Engine, mounts []engine.Mount, command ...string) error {
+// runAsRoot does a job in a short-lived container without a network, where it can read and write the files of all
+// users in some mounts. show is only called for a copy.
+func runAsRoot(ctx context.Context, e Engine, box sandbox.Sandbox, mounts []engine.Mount, j job, show func(Progress)) (
+	filetree.Report, error,
+) {
 	containers, ok := e.(runner)
 	if !ok {
-		return errors.New("that is not supported in a cluster")
+		return nil, errors.New("that is not supported in a cluster")
 	}
 	images := supply.New(containers, supply.Options{Address: e.Address()})
-	ids, err := images.Ensure(ctx, []supply.Request{{Ref: supply.Base}}, nil)
+	release, err := images.Hold(ctx)
 	if err != nil {
-		return err
+		return nil, err
+	}
+	defer release()
+	ids, err := images.Ensure(ctx, []supply.Request{{Ref: helper.DefaultImage}}, nil)
+	if err != nil {
+		return nil, err
 	}
 
-	spec := engine.ContainerSpec{Name: "ddsctl-files-" + strings.ToLower(rand.Text()[:8]), NetworkMode: "none"}
-	spec.Service.Image, spec.Service.User, spec.Service.Entrypoint = ids[supply.Base], "0", command
-	spec.Mounts = mounts
+	spec, err := containerFor(box, j)
+	if err != nil {
+		return nil, err
+	}
+	spec.Service.Image, spec.Mounts = ids[helper.DefaultImage], mounts
 
-	var complaints strings.Builder
-	code, err := containers.RunContainer(ctx, spec, io.Discard, &complaints)
-	if ctx.Err() != nil { // it would go on, and keep its volumes from being removed
+	r, err := runJob(ctx, containers, spec, show)
+	if err != nil { // it may go on, and keep its volumes from being removed
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), removalTimeout)
 		defer cancel()
-		_ = e.RemoveContainer(ctx, spec.Name)
+		_ = e.RemoveContainer(ctx, spec.Name) // it is also removed with its sandbox
+		return nil, err
 	}
-	if err == nil && code != 0 {
+	return r.Report, r.err()
+}
+
+func containerFor(box sandbox.Sandbox, j job) (spec engine.ContainerSpec, err error) {
+	text, err := json.Marshal(j)
+	if err != nil {
+		return spec, err
+	}
+	options, err := origin.Asked{Sandbox: box.Path()}.Words()
+	if err != nil {
+		return spec, err
+	}
+
+	project := box.Name(filesProject)
+	spec.Name, spec.NetworkMode = project+"-"+strings.ToLower(rand.Text()[:8]), "none"
+	spec.Labels = owner.Current().Mark(map[string]string{
+		engine.LabelProject: project, engine.LabelService: "files",
+		engine.LabelLab: filesProject, engine.LabelOptions: options,
+	})
+
+	s := &spec.Service
+	s.Command, s.User, s.ReadOnly = []string{"node", "files", string(text)}, "0:0", true
+	s.CapDrop, s.CapAdd = []string{"ALL"}, []string{"CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "SETFCAP"}
+	s.SecurityOpt = []string{"no-new-privileges:true"}
+	return spec, nil
+}
+
+// runJob runs the container of a job, and returns the result that it has printed.
+func runJob(ctx context.Context, e runner, spec engine.ContainerSpec, show func(Progress)) (*result, error) {
+	var r *result
+	var reading sync.WaitGroup
+	output, stdout := io.Pipe()
+	reading.Go(func() {
+		for messages := json.NewDecoder(output); ; {
+			var m message
+			if err := messages.Decode(&m); err != nil {
+				_ = output.CloseWithError(err)
+				return
+			}
+
+			r = m.Result
+			if m.Progress != nil {
+				show(*m.Progress)
+			}
+		}
+	})
+
+	var complaints strings.Builder
+	code, err := e.RunContainer(ctx, spec, stdout, &complaints)
+	_ = stdout.Close()
+	reading.Wait()
+
+	if err == nil && r == nil {
 		first, _, _ := strings.Cut(complaints.String(), "\n")
-		err = fmt.Errorf("%s exited with code %d: %s", command[0], code, first)
+		err = fmt.Errorf("the container %s exited with code %d before it had finished: %q", spec.Name, code, first)
 	}
-	return err
+	return r, err
 }

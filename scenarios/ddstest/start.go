@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/origin"
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
 	"github.com/ddsctl/ddsctl/runtime/helper"
@@ -56,8 +57,8 @@ func Start(t testing.TB, project string) *System {
 	asked.Sandbox = box.Path()
 	files, err := asked.Open(s.ctx, project, name, variables)
 	s.must(action, err)
-	notes, err := copies.Prepare(s.ctx, box, files.Project, data)
-	s.must(action, err)
+	copier := copies.NewCopier(s.engine, box, data)
+	s.must(action, copier.CopyMounts(s.ctx, files.Project, s.logCopying))
 	spec := files.Spec()
 	spec.Options, err = asked.Words()
 	s.must(action, err)
@@ -70,9 +71,10 @@ func Start(t testing.TB, project string) *System {
 		expanded, _ := w.Expand() // only the hosts matter, and they have no variables
 		helpers.Targets, helpers.Files = append(helpers.Targets, expanded.Target...), append(helpers.Files, w.TLS.CAFile)
 	}
-	options := launch.UpOptions{Helpers: &helpers, UpOptions: lifecycle.UpOptions{FillVolume: data.Fill}}
+	options := launch.UpOptions{Helpers: &helpers}
+	options.FillVolume = copier.FillVolume(s.logCopying)
 	result, err := s.launcher().Up(s.ctx, spec, options, s.progress())
-	for _, warning := range slices.Concat(files.Notes, notes, result.Warnings) {
+	for _, warning := range slices.Concat(files.Notes, copier.TakeNotes(), result.Warnings) {
 		t.Log("ddstest: " + warning)
 	}
 	s.must(action, err)
@@ -158,6 +160,13 @@ func (s *System) progress() launch.Show {
 	}}
 }
 
+// logCopying logs one line for each folder or volume that takes time.
+func (s *System) logCopying(p copies.Progress) {
+	if p.Stage == copies.Measured && p.IsLarge() {
+		s.t.Logf("ddstest: copying %s (%s)", p.Original, numfmt.Bytes(float64(p.Total)))
+	}
+}
+
 // ownSandbox returns a new sandbox, whose copies are removed when the test ends. It first removes those of tests and
 // commands that were killed.
 func (s *System) ownSandbox() sandbox.Sandbox {
@@ -169,7 +178,10 @@ func (s *System) ownSandbox() sandbox.Sandbox {
 	owner, err := copies.Own(s.ctx, s.engine)
 	s.must("prepare a copy", err)
 	s.t.Cleanup(func() {
-		if err := owner.End(s.ctx, launch.Show{}); err != nil {
+		switch err := owner.End(s.ctx, launch.Show{}); {
+		case errors.Is(err, copies.ErrNetworkStays):
+			s.t.Log(describe("remove the copy", err))
+		case err != nil:
 			s.t.Error(describe("remove the copy", err))
 		}
 	})

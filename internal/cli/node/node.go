@@ -34,6 +34,7 @@ func NewCommand(con *console.Console) *cobra.Command {
 		newFenceCommand(con),
 		newFetchCommand(con),
 		newFileIOCommand(con),
+		newFilesCommand(con),
 		newFillCommand(),
 		newFormerEtcdClientCommand(con),
 		newFunctionsCommand(con),

@@ -71,7 +71,7 @@ func checkOut(ctx context.Context, ws *workspace.Workspace, o Options, commit gi
 		ws.Say("note: %s uses %s, which only the working tree has; to give both sides the same, let Git ignore that",
 			c.name, someOf(lacking))
 	}
-	return c, nil
+	return c, c.completeMounts(ctx, ws)
 }
 
 // newCheckout puts the files below the path of their originals, so that no relative path leads out of the sandbox.
