@@ -3,6 +3,7 @@ package copies
 import (
 	"context"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -17,7 +18,7 @@ import (
 func refusing(t *testing.T, refused string) (e *fake.Engine, owner *Owner, name string) {
 	t.Setenv("XDG_RUNTIME_DIR", t.TempDir())
 	e = fake.New(fake.Options{Intercept: func(_ context.Context, call fake.Call) (before, after error) {
-		if call.Name == refused {
+		if strings.HasPrefix(call.Name, refused) {
 			return engine.ErrConflict, nil
 		}
 		return nil, nil
@@ -38,7 +39,7 @@ func refusing(t *testing.T, refused string) (e *fake.Engine, owner *Owner, name 
 }
 
 func TestANetworkThatStaysKeepsNothingElseOfACopy(t *testing.T) {
-	e, owner, name := refusing(t, "RemoveNetwork")
+	e, owner, name := refusing(t, "remove network")
 
 	require.NoError(t, Discard(t.Context(), e, owner.Sandbox, name), "the next round can start")
 	left, err := e.State(t.Context(), name)
@@ -53,7 +54,7 @@ func TestANetworkThatStaysKeepsNothingElseOfACopy(t *testing.T) {
 }
 
 func TestNoRoundFollowsOneWhoseDataStays(t *testing.T) {
-	e, owner, name := refusing(t, "RemoveVolume")
+	e, owner, name := refusing(t, "remove volume")
 
 	require.Error(t, Discard(t.Context(), e, owner.Sandbox, name))
 
