@@ -19,8 +19,15 @@ import (
 
 // evidence returns the contents of the files that match a pattern in the rounds of the last experiment.
 func (e engineer) evidence(pattern string) (texts []string) {
-	files, err := filepath.Glob(filepath.Join(os.Getenv("XDG_STATE_HOME"), "ddsctl", "experiments", "*", pattern))
+	runs, err := filepath.Glob(filepath.Join(os.Getenv("XDG_STATE_HOME"), "ddsctl", "experiments", "*"))
 	require.NoError(e.t, err)
+	var files []string
+	for _, run := range runs {
+		if _, err := os.Readlink(run); err == nil { // it leads to the latest run
+			found, _ := filepath.Glob(filepath.Join(run, pattern))
+			files = append(files, found...)
+		}
+	}
 	require.NotEmpty(e.t, files, pattern)
 
 	for _, file := range files {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
+	"github.com/ddsctl/ddsctl/internal/stored"
 	"github.com/ddsctl/ddsctl/internal/version"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/network"
@@ -33,7 +34,7 @@ func addDebugLog(cmd *cobra.Command, con *console.Console) {
 		if wanted, _ := cmd.Flags().GetBool(debugFlag); !wanted {
 			return run(cmd, args)
 		}
-		file, err := os.CreateTemp("", "ddsctl-debug-*.log")
+		file, err := os.CreateTemp("", stored.DebugLogs)
 		if err != nil {
 			return hint.Wrap(fmt.Errorf("create the debug log: %w", err), "set TMPDIR to a writable folder")
 		}

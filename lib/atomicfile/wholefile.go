@@ -29,6 +29,13 @@ func Put(path string, perm fs.FileMode, content []byte) error {
 // write fails, the file does not change. Until it is complete, the new content is in a file next to path whose name
 // begins with a dot.
 func Write(path string, perm fs.FileMode, write func(io.Writer) error) error {
+	return writeThen(path, perm, write, func(complete string) error {
+		return robustio.Rename(complete, path) // waits for readers, which block it on Windows
+	})
+}
+
+// writeThen writes a temporary file next to path, and passes it to move once it is complete and on the disk.
+func writeThen(path string, perm fs.FileMode, write func(io.Writer) error, move func(complete string) error) error {
 	folder, name := filepath.Split(path)
 	if folder == "" {
 		folder = "."
@@ -46,7 +53,7 @@ func Write(path string, perm fs.FileMode, write func(io.Writer) error) error {
 		err = os.Chmod(file.Name(), perm)
 	}
 	if err == nil {
-		err = robustio.Rename(file.Name(), path) // waits for readers, which block it on Windows
+		err = move(file.Name())
 	}
 	if err != nil {
 		return errors.Join(err, os.Remove(file.Name()))
@@ -88,5 +95,5 @@ func Unfinished(folder string, before time.Time) ([]string, error) {
 	return left, err
 }
 
-// unfinished matches the names that os.CreateTemp generates in Write.
+// unfinished matches the names that os.CreateTemp generates in writeThen.
 var unfinished = regexp.MustCompile(`^\..+-[0-9]+$`)

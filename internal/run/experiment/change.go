@@ -71,10 +71,7 @@ func runChange(ctx context.Context, ws *workspace.Workspace, o Options, after *l
 // working tree, so that each start gets a new copy of the files that it can write.
 func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err error) {
 	began := time.Now()
-	kept, err := newEvidence(c.after.Slug, c.Experiment.Name)
-	if err != nil {
-		return r, err
-	}
+	kept := newEvidence(c.after.Slug, c.Experiment.Name, c.Faults)
 
 	err = ws.InSandbox(ctx, func(outer *workspace.Workspace) error {
 		before, err := checkOut(ctx, outer, c.Options, c.commit, c.after)
@@ -107,6 +104,7 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 }
 
 func (c change) compare(ctx context.Context, s *series) (result, error) {
+	defer s.evidence.markLatest()
 	problem, err := s.play(ctx)
 	if err != nil {
 		return c.undecided(""), err

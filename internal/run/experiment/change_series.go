@@ -119,7 +119,7 @@ type outcome struct {
 func (s *series) playRound(ctx context.Context) (problem string, err error) {
 	number := s.verdict.Rounds + 1
 	o, err := s.measure(ctx, number)
-	_, unfinished := s.onBoth(ctx, number, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
+	_, unfinished := s.onEach(ctx, number, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
 		return rounds.Round{}, s.copies[i].finish(ctx, o.both[i], tell)
 	})
 	s.tellMessages()
@@ -152,7 +152,7 @@ func (s *series) playRound(ctx context.Context) (problem string, err error) {
 
 // measure starts both sides, and measures them without and with the fault. It stops at the first part with a problem.
 func (s *series) measure(ctx context.Context, number int) (o outcome, err error) {
-	o.both, err = s.onBoth(ctx, number, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
+	o.both, err = s.onEach(ctx, number, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
 		return s.copies[i].start(ctx, s.evidence.prefix(number, i), tell)
 	})
 	s.tellMessages()

@@ -98,8 +98,9 @@ func TestARoundThatDoesNotCountIsKeptApart(t *testing.T) {
 	}
 	require.Equal(t, "not-counted-1 round-01 round-02 round-03 round-04 round-05", strings.Join(folders(), " "))
 
-	_, _, _ = compared(t, playing(round(200, 2)), playing(busy))
-	require.Equal(t, "not-counted-1 not-counted-2 not-counted-3", strings.Join(folders(), " "), "of the last run")
+	own = playing(busy)
+	_, _, _ = compared(t, playing(round(200, 2)), own)
+	require.Equal(t, "not-counted-1 not-counted-2 not-counted-3", strings.Join(folders(), " "), "of the second run")
 }
 
 func TestTheMeasurementsHaveTheInvariantsButNoSecretAndNoResponse(t *testing.T) {

@@ -103,8 +103,7 @@ func compared(t *testing.T, control, own *script) (report, string, error) {
 	}
 
 	var shown bytes.Buffer
-	kept, err := newEvidence("shop", t.Name())
-	require.NoError(t, err)
+	kept := newEvidence("shop", t.Name(), nil)
 	con := console.New(nil, &shown, &shown)
 	only, err := c.compare(t.Context(), newSeries(c.Plan, con, kept, time.Now(), control, own))
 	if err != nil {

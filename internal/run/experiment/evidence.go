@@ -1,17 +1,18 @@
 package experiment
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
 	"strings"
-
-	"github.com/adrg/xdg"
+	"time"
 
 	"github.com/ddsctl/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/internal/stored"
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
@@ -26,18 +27,32 @@ const (
 	snapshotsSuffix = ".jsonl"
 )
 
-// evidence is the folder with the logs and measurements of an experiment's rounds. It is made to be shared. Each round
-// is written when it ends, so a command that is killed leaves those that it has played.
-type evidence struct{ dir string }
+// evidence is the folder with the logs and measurements of one run of an experiment. It is made to be shared. Each
+// round is written when it ends, so a command that is killed leaves those that it has played.
+type evidence struct {
+	dir    string // no other run has it; the first file creates it
+	latest string // the link to the last run that has ended
+}
 
-// newEvidence returns the folder for an experiment of a project, without the rounds of an earlier run.
-func newEvidence(project, name string) (*evidence, error) {
-	dir := filepath.Join(xdg.StateHome, "ddsctl", "experiments", fileNameOf(project+" "+name))
-	if err := os.RemoveAll(dir); err != nil {
-		return nil, hint.Wrap(fmt.Errorf("remove the rounds of the last experiment: %w", err),
-			"delete that folder, or name another state folder with XDG_STATE_HOME")
+// newEvidence returns the folder for a run of an experiment of a project. faults are those of the command line.
+func newEvidence(project, name string, faults []string) *evidence {
+	subject := cmp.Or(strings.Join(faults, " "), name)
+	return &evidence{
+		dir:    filepath.Join(stored.Experiments(), stored.NewName(project+" "+subject, time.Now())),
+		latest: filepath.Join(stored.Experiments(), stored.Name(project+" "+name)),
 	}
-	return &evidence{dir}, nil
+}
+
+// markLatest makes the link lead to this run, if it has any evidence. The link is a convenience, so errors are ignored.
+func (e *evidence) markLatest() {
+	if !exists(e.dir) {
+		return
+	}
+
+	if info, err := os.Lstat(e.latest); err == nil && info.IsDir() { // an older ddsctl kept its only run there
+		_ = os.Rename(e.latest, filepath.Join(stored.Experiments(), stored.NewName(info.Name(), info.ModTime())))
+	}
+	_ = atomicfile.Point(e.latest, filepath.Base(e.dir))
 }
 
 func roundFolder(number int) string { return fmt.Sprintf("round-%02d", number) }

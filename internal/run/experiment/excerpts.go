@@ -14,7 +14,7 @@ import (
 )
 
 // keepExcerpts writes the responses that the report only describes to a file that only the user can read, and says
-// where it is. The next report on the same lab that has any replaces the file.
+// where it is.
 func (r report) keepExcerpts(con *console.Console) {
 	var text strings.Builder
 	for _, e := range r.Experiments {
@@ -31,7 +31,7 @@ func (r report) keepExcerpts(con *console.Console) {
 		return
 	}
 
-	file := logFileOf(r.Lab, "responses")
+	file := newLogFile(r.Lab, "responses")
 	err := os.MkdirAll(filepath.Dir(file), 0o700)
 	if err == nil {
 		err = atomicfile.Write(file, 0o600, func(w io.Writer) error {

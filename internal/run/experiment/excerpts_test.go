@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"os"
+	"path/filepath"
 	"runtime"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/stored"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
 )
@@ -25,7 +27,6 @@ func TestNoFormatQuotesAResponseAndAPrivateFileDoes(t *testing.T) {
 		Designs: []design{{Label: "main"}, {Label: "working tree", Verdict: expect.Unknown}},
 		Change:  &changeReport{Notes: []rounds.Note{note}},
 	}}}
-	file := logFileOf("gateway", "responses")
 
 	for _, format := range Formats {
 		var out, said strings.Builder
@@ -33,9 +34,13 @@ func TestNoFormatQuotesAResponseAndAPrivateFileDoes(t *testing.T) {
 
 		require.Contains(t, out.String(), "status 200, 55 B", format)
 		require.NotContains(t, out.String()+said.String(), "okafor", format)
-		require.Contains(t, said.String(), "gateway-responses.log", format)
+		require.Contains(t, said.String(), "gateway-responses-", format)
 	}
 
+	files, err := filepath.Glob(filepath.Join(stored.Logs(), "gateway-responses-*.log"))
+	require.NoError(t, err)
+	require.Len(t, files, len(Formats), "no report replaces the file of another")
+	file := files[0]
 	kept, err := os.ReadFile(file)
 	require.NoError(t, err)
 	require.Contains(t, string(kept), account)

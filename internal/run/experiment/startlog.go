@@ -7,13 +7,12 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/adrg/xdg"
+	"time"
 
 	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/internal/stored"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/lib/hint"
@@ -30,7 +29,7 @@ const keptLines = 10_000
 // notStarted returns the error for a copy that Ensure could not start. It saves the copy's log, so call it before the
 // copy is removed.
 func notStarted(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, label string, err error) error {
-	file := keepLog(ctx, ws, up, logFileOf(ws.Sandbox.Original(up.Lab.Name), label), up.Files.Secrets().Text)
+	file := keepLog(ctx, ws, up, newLogFile(ws.Sandbox.Original(up.Lab.Name), label), up.Files.Secrets().Text)
 	return afterRemoval(ws.Sandbox, fmt.Errorf("start %s: %w", label, err), file)
 }
 
@@ -68,15 +67,9 @@ func keepLog(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured
 	return file
 }
 
-var notInFileNames = regexp.MustCompile(`[^\pL\pN]+`)
-
-func fileNameOf(text string) string {
-	return strings.Trim(notInFileNames.ReplaceAllString(text, "-"), "-")
-}
-
-// logFileOf returns a file in the state folder. The next failure of the same copy replaces it.
-func logFileOf(project, label string) string {
-	return filepath.Join(xdg.StateHome, "ddsctl", "logs", fileNameOf(project+" "+label)+".log")
+// newLogFile returns a path in the state folder that no other log has.
+func newLogFile(project, label string) string {
+	return filepath.Join(stored.Logs(), stored.NewName(project+" "+label, time.Now())+logSuffix)
 }
 
 var errNoNodes = errors.New("no node was created")

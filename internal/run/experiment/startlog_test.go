@@ -22,8 +22,8 @@ func TestTheSavedLogHasTheLinesOfEveryNode(t *testing.T) {
 	t.Cleanup(func() { _ = client.Close() })
 	var secrets redact.Filter
 	secrets.AddSetting("DB_PASSWORD", "plum-Tiger-4471")
-	file := logFileOf("shop", "origin/main (26d0b08)")
-	require.Equal(t, "shop-origin-main-26d0b08.log", filepath.Base(file))
+	file := newLogFile("shop", "origin/main (26d0b08)")
+	require.Regexp(t, `^shop-origin-main-26d0b08-\d{8}-\d{6}-\w+\.log$`, filepath.Base(file))
 	require.ErrorIs(t, saveLog(ctx, client, "shop", file, secrets.Text), errNoNodes)
 
 	for name, script := range map[string]string{
