@@ -32,6 +32,25 @@ func (s *Supply) Hold(ctx context.Context) (release func(), err error) {
 
 func (s *Supply) pruneKey() string { return s.options.Address + " images" }
 
+// Built returns the images that ddsctl has built, for its labs and for the user's projects.
+func (s *Supply) Built(ctx context.Context) (built []engine.Image, err error) {
+	list, err := s.engine.Images(ctx, engine.LabelImage)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, image := range list {
+		maker, err := s.makerOf(ctx, image)
+		if err != nil {
+			return nil, err
+		}
+		if maker != anotherTool {
+			built = append(built, image)
+		}
+	}
+	return built, nil
+}
+
 // Prune removes replaced images: those that ddsctl has built, that no container uses and that have lost their name, or
 // are the ddsctl/node of an older executable and at least PruneAge old. If another process holds (see Hold), it returns
 // ErrBusy immediately.

@@ -35,8 +35,10 @@ import (
 const (
 	RecordFile = "record.json"
 	ReportFile = "report.html"
-	latest     = "latest"
 )
+
+// Latest is the name of the link to the latest run of a scenario.
+const Latest = "latest"
 
 // Store is a folder that contains runs.
 type Store struct{ dir string }
@@ -49,6 +51,9 @@ func NewStore(dir string) Store {
 	return Store{dir: dir}
 }
 
+// Dir returns the store's folder.
+func (s Store) Dir() string { return s.dir }
+
 // Folder is the folder of one run.
 type Folder struct {
 	Scenario string
@@ -59,7 +64,7 @@ type Folder struct {
 // Create creates the folder for a run that starts at the given time. Its name is unique, even if two runs start in the
 // same second.
 func (s Store) Create(scenario string, at time.Time) (Folder, error) {
-	parent := filepath.Join(s.dir, safe(scenario))
+	parent := filepath.Join(s.dir, SafeName(scenario))
 	if err := os.MkdirAll(parent, 0o755); err != nil {
 		return Folder{}, hint.Wrap(fmt.Errorf("create a folder for the run: %w", err), "choose another place with --out DIR")
 	}
@@ -81,8 +86,8 @@ func (s Store) Create(scenario string, at time.Time) (Folder, error) {
 	return Folder{}, fmt.Errorf("create a folder for the run: there are already a thousand from this second")
 }
 
-// safe returns a name that cannot refer to a place outside its folder.
-func safe(name string) string {
+// SafeName returns a name that cannot refer to a place outside its folder.
+func SafeName(name string) string {
 	forbidden := `/\:`
 	if runtime.GOOS == "windows" {
 		forbidden += `<>"|?*`
@@ -101,12 +106,12 @@ func safe(name string) string {
 
 // File creates a new file in the folder.
 func (f Folder) File(name string) (io.WriteCloser, error) {
-	return os.Create(filepath.Join(f.Path, safe(name)))
+	return os.Create(filepath.Join(f.Path, SafeName(name)))
 }
 
 // Write writes a file in the folder atomically. After a crash, the old file is still there, if there was one.
 func (f Folder) Write(name string, write func(io.Writer) error) error {
-	path := filepath.Join(f.Path, safe(name))
+	path := filepath.Join(f.Path, SafeName(name))
 	if err := atomicfile.Write(path, 0o644, write); err != nil {
 		return fmt.Errorf("write %s: %w", path, err)
 	}
@@ -118,15 +123,7 @@ func (f Folder) Save(r Record) error {
 	if err := f.Write(RecordFile, r.Encode); err != nil {
 		return err
 	}
-	link := filepath.Join(filepath.Dir(f.Path), latest)
-	fresh := link + ".new"
-	_ = os.Remove(fresh)
-	if os.Symlink(f.Name, fresh) != nil || os.Rename(fresh, link) != nil {
-		_ = os.Remove(fresh)
-		if _, err := os.Readlink(link); err == nil { // it names an earlier run
-			_ = os.Remove(link)
-		}
-	}
+	_ = atomicfile.Point(filepath.Join(filepath.Dir(f.Path), Latest), f.Name) // the link is a convenience
 	return nil
 }
 
@@ -139,7 +136,7 @@ func (s Store) Head(ref string) (Record, Folder, error) { return s.load(ref, dec
 func (s Store) load(ref string, decode func(io.Reader) (Record, error)) (Record, Folder, error) {
 	for _, candidate := range []string{ref, filepath.Join(s.dir, filepath.FromSlash(ref))} {
 		info, err := os.Stat(candidate)
-		if err != nil && filepath.Base(candidate) == latest && candidate != latest {
+		if err != nil && filepath.Base(candidate) == Latest && candidate != Latest {
 			candidate = filepath.Dir(filepath.Clean(candidate))
 			info, err = os.Stat(candidate)
 		}
@@ -203,7 +200,7 @@ func (s Store) newest(parent string) (string, error) {
 func (s Store) List(scenario string) ([]Folder, error) {
 	dir, pattern := s.dir, "*/*/"+RecordFile
 	if scenario != "" {
-		dir, pattern = filepath.Join(s.dir, safe(scenario)), "*/"+RecordFile
+		dir, pattern = filepath.Join(s.dir, SafeName(scenario)), "*/"+RecordFile
 	}
 	files, err := fs.Glob(os.DirFS(dir), pattern) // the folder's name is no pattern
 	if err != nil {
@@ -212,7 +209,7 @@ func (s Store) List(scenario string) ([]Folder, error) {
 	var all []Folder
 	for _, file := range files {
 		path := filepath.Dir(filepath.Join(dir, file))
-		if filepath.Base(path) == latest {
+		if filepath.Base(path) == Latest {
 			continue
 		}
 		all = append(all, Folder{Scenario: filepath.Base(filepath.Dir(path)), Name: filepath.Base(path), Path: path})

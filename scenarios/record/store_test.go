@@ -45,7 +45,7 @@ func TestARunIsFoundByScenarioByNameAndByFolder(t *testing.T) {
 func TestTheLatestRunIsFoundWithoutALink(t *testing.T) {
 	s := NewStore(filepath.Join(t.TempDir(), "runs [1]"))
 	save(t, s, "loss", noon, 1)
-	link := filepath.Join(filepath.Dir(save(t, s, "loss", noon.Add(time.Hour), 2).Path), latest)
+	link := filepath.Join(filepath.Dir(save(t, s, "loss", noon.Add(time.Hour), 2).Path), Latest)
 	require.NoError(t, os.RemoveAll(link))
 	for _, ref := range []string{"loss/latest", link} {
 		r, _, err := s.Load(ref)

@@ -28,10 +28,11 @@ import (
 func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	var o fixOptions
 	cmd := &cobra.Command{
-		Use:   "doctor [--fix [LAB...]]",
+		Use:   "doctor [--fix [LAB...] | --prune]",
 		Short: "Check whether this machine can run labs, and how to fix it",
 		Long: `Checks the container engine, its version, memory and platform, the tools that
-lessons call, and ddsctl's state and data folders.
+lessons call, and ddsctl's state and data folders. It shows what ddsctl has
+stored: runs, the evidence of experiments, logs, its cache and its images.
 
 It also tests what a first start needs inside the engine: it fetches the base
 image if it is missing, and checks the disk, Debian's mirror, a new network and
@@ -47,20 +48,31 @@ check fails.
 With --fix, it removes what a killed or older ddsctl left behind: labs with no
 running containers, partly created labs, kernel rules, locks and unfinished
 files. It lists everything and asks first. It never touches running labs or
-anything that ddsctl did not create.`,
+anything that ddsctl did not create.
+
+With --prune, it removes saved runs, evidence and logs that have not changed for
+30 days. It keeps the latest run of each scenario and experiment, and runs that
+you have renamed. It lists everything and asks first, and needs no engine.`,
 		Example: `  ddsctl doctor
   ddsctl doctor --fix --dry-run       list what was left behind
   ddsctl doctor --fix                 remove it after asking
-  ddsctl doctor --fix sharded-redis   only what is left of this lab`,
+  ddsctl doctor --fix sharded-redis   only what is left of this lab
+  ddsctl doctor --prune               remove old runs after asking`,
 		Args:              command.Positional(cobra.ArbitraryArgs),
 		ValidArgsFunction: command.CompleteLab(ws),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.labs = args
 			switch {
+			case o.fix && o.prune:
+				return exit.Usagef("--fix and --prune remove different things: run one after the other")
 			case o.fix:
 				return doctorFix(cmd.Context(), ws, o)
-			case len(args) > 0 || o.dryRun || o.yes:
-				return exit.Usagef("lab names, --dry-run and --yes only work together with --fix")
+			case len(args) > 0:
+				return exit.Usagef("lab names only work together with --fix")
+			case o.prune:
+				return doctorPrune(cmd.Context(), ws.Console, o)
+			case o.dryRun || o.yes:
+				return exit.Usagef("--dry-run and --yes only work together with --fix or --prune")
 			}
 			return check(cmd.Context(), ws, o.noWire)
 		},
@@ -68,8 +80,10 @@ anything that ddsctl did not create.`,
 	flags := cmd.Flags()
 	flags.BoolVar(&o.noWire, "no-wire", false, "skip the kernel: neither check its link faults nor look for leftover rules")
 	flags.BoolVar(&o.fix, "fix", false, "remove what an earlier ddsctl left behind")
-	flags.BoolVar(&o.dryRun, "dry-run", false, "with --fix: only list what would be removed")
-	flags.BoolVar(&o.yes, "yes", false, "with --fix: do not ask for confirmation")
+	flags.BoolVar(&o.prune, "prune", false, "remove runs, evidence and logs that are older than 30 days")
+	flags.BoolVar(&o.dryRun, "dry-run", false, "with --fix or --prune: only list what would be removed")
+	flags.BoolVar(&o.yes, "yes", false, "with --fix or --prune: do not ask for confirmation")
+	command.Excludes(cmd, "prune", "no-wire")
 	command.FormatFlag(cmd, ws.Console)
 	return cmd
 }
@@ -111,6 +125,10 @@ func check(ctx context.Context, ws *workspace.Workspace, noWire bool) error {
 		results = append(results, lessonPrograms(ctx, ws))
 	}
 	results = append(results, ownFolders()...)
+	results = append(results, storedFiles(ctx)...)
+	if refused == nil && !ws.InCluster() {
+		results = append(results, storedImages(ctx, ws))
+	}
 	if ctx.Err() != nil { // the checks that it has ended say nothing about the machine
 		return ctx.Err()
 	}

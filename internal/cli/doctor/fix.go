@@ -23,8 +23,8 @@ import (
 )
 
 type fixOptions struct {
-	fix, dryRun, yes, noWire bool
-	labs                     []string
+	fix, prune, dryRun, yes, noWire bool
+	labs                            []string
 }
 
 // fixResult is the JSON output of `ddsctl doctor --fix`. It must stay compatible.

@@ -1,0 +1,4 @@
+package stored
+
+// isAnothers returns false, because each user has a temporary folder of their own.
+func isAnothers(string) bool { return false }
