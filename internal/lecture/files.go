@@ -32,8 +32,8 @@ func (l *lecture) writeCSV(folder string) (string, error) {
 	}
 
 	name := fmt.Sprintf("lecture-%s-%s.csv", l.parts[0].lab.Project.Name, l.now().Format(fileTime))
-	path := filepath.Join(folder, name)
-	return path, atomicfile.Write(path, 0o644, func(w io.Writer) error { return csv.NewWriter(w).WriteAll(rows) })
+	write := func(w io.Writer) error { return csv.NewWriter(w).WriteAll(rows) }
+	return atomicfile.CreateNumbered(filepath.Join(folder, name), 0o644, write)
 }
 
 // rowsOf returns a row for each answer of each round. A result without any votes has a row too.

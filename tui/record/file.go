@@ -41,17 +41,15 @@ type File struct {
 	file *os.File
 	out  io.WriteCloser // the file, or a compressor in front of it
 
-	err    error
-	failed time.Time
+	hasLines bool
+	err      error
+	failed   time.Time
 }
 
-// Create creates the file of a recording. It is compressed if its name ends with .zst.
-func Create(name string) (*File, error) {
-	file, err := os.Create(name)
-	if err != nil {
-		return nil, err
-	}
-	if filepath.Ext(name) != zstdfile.Extension {
+// NewFile returns a recording that is written to an open file, and closes it. It is compressed if the file's name ends
+// with .zst.
+func NewFile(file *os.File) (*File, error) {
+	if filepath.Ext(file.Name()) != zstdfile.Extension {
 		return &File{file: file, out: file}, nil
 	}
 
@@ -67,10 +65,14 @@ func (f *File) Write(line []byte) (int, error) {
 	if f.err != nil {
 		return 0, f.err
 	}
+	f.hasLines = true
 	n, err := f.out.Write(line)
 	f.note(err)
 	return n, f.err
 }
+
+// IsEmpty reports whether nothing was recorded.
+func (f *File) IsEmpty() bool { return !f.hasLines }
 
 func (f *File) note(err error) {
 	if err == nil || f.err != nil {

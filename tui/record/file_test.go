@@ -21,11 +21,18 @@ import (
 
 func never([]byte) bool { return false }
 
+func create(t *testing.T, path string) *record.File {
+	opened, err := os.Create(path)
+	require.NoError(t, err)
+	file, err := record.NewFile(opened)
+	require.NoError(t, err)
+	return file
+}
+
 // written records some Snapshots, and returns the file with its size after each of them.
 func written(t *testing.T, name string, count int) (path string, sizes []int64) {
 	path = filepath.Join(t.TempDir(), name)
-	file, err := record.Create(path)
-	require.NoError(t, err)
+	file := create(t, path)
 
 	lab, out := synth.New(synth.ShardedRedis(), 1, start), record.NewSnapshots(file)
 	for range count {
@@ -141,10 +148,9 @@ func TestAFullDiskIsReportedWhenTheRecordingEnds(t *testing.T) {
 	for _, name := range []string{"a.jsonl", "a.cast.zst"} {
 		path := filepath.Join(t.TempDir(), name)
 		require.NoError(t, os.Symlink(full, path))
-		file, err := record.Create(path)
-		require.NoError(t, err)
+		file := create(t, path)
 
-		_, err = file.Write([]byte("{}\n"))
+		_, err := file.Write([]byte("{}\n"))
 		require.EqualError(t, err, "no space left on device")
 		err = file.Close()
 		require.ErrorContains(t, err, name+" stopped at ")

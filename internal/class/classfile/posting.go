@@ -11,7 +11,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/class/handout"
-	"github.com/ddsctl/ddsctl/lib/atomicfile"
+	"github.com/ddsctl/ddsctl/internal/console/overwrite"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/lib/userfile"
@@ -57,7 +57,7 @@ func Fetch(ctx context.Context, c *client.Client, file string, warn func(...stri
 func (c Class) Save(file string) error {
 	text, err := c.Encode()
 	if err == nil {
-		err = atomicfile.Put(file, 0o644, text)
+		err = overwrite.Put(file, 0o644, text)
 	}
 	if err != nil {
 		return fmt.Errorf("write the class file: %w", err)

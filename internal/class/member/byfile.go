@@ -11,7 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
-	"github.com/ddsctl/ddsctl/lib/atomicfile"
+	"github.com/ddsctl/ddsctl/internal/console/overwrite"
 	"github.com/ddsctl/ddsctl/lib/hint"
 )
 
@@ -88,7 +88,7 @@ func WriteWork(ctx context.Context, con *console.Console, m client.Member, names
 
 	text, err := work.Encode()
 	if err == nil {
-		err = atomicfile.Put(file, 0o600, text)
+		err = overwrite.Put(file, 0o600, text)
 	}
 	if err != nil {
 		return work, fmt.Errorf("write %s: %w", file, err)

@@ -18,6 +18,8 @@ import (
 	"os"
 	"path/filepath"
 	"time"
+
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
 )
 
 // This file creates a certificate for a class server, and lets students verify it.
@@ -157,7 +159,7 @@ func found(dir string, now time.Time) (*x509.Certificate, *ecdsa.PrivateKey, err
 }
 
 func writePEM(file, kind string, der []byte, mode fs.FileMode) error {
-	return os.WriteFile(file, pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der}), mode)
+	return atomicfile.Put(file, mode, pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der}))
 }
 
 func serial() *big.Int {

@@ -3,6 +3,7 @@ package class
 import (
 	"context"
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 
@@ -78,7 +79,7 @@ func classExport(ctx context.Context, con *console.Console, o classExportOptions
 	if _, terminal := console.Terminal(con.Stdout); terminal && o.Format == "xlsx" && o.file == "" {
 		return exit.Usagef("an Excel file cannot be shown in a terminal: add --file grades.xlsx")
 	}
-	if err := overwrite.Check("--file", o.file, serverFiles(o.data)...); err != nil {
+	if err := overwrite.CheckInputs("--file", o.file, serverFiles(o.data)...); err != nil {
 		return err
 	}
 	c, err := instructor(ctx, con, o.data)
@@ -121,7 +122,7 @@ func (o classExportOptions) write(con *console.Console, marks board.Export) erro
 
 	if o.file == "" {
 		_, err = con.Stdout.Write(file.Text)
-	} else if err = client.WritePrivate(o.file, file.Text); err == nil {
+	} else if err = writePrivate(o.file, file.Text); err == nil {
 		con.Say("wrote the grades of %s to %s", plural.Count(file.Students, "student"), o.file)
 	}
 	if err != nil {
@@ -132,6 +133,14 @@ func (o classExportOptions) write(con *console.Console, marks board.Export) erro
 		con.Say("%s", note)
 	}
 	return nil
+}
+
+// writePrivate writes a file that only the user can read, and creates its folder.
+func writePrivate(file string, text []byte) error {
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+		return err
+	}
+	return overwrite.Put(file, 0o600, text)
 }
 
 func exportEvidence(ctx context.Context, con *console.Console, c *client.Client, marks board.Export, dir string) error {
@@ -155,7 +164,7 @@ func exportEvidence(ctx context.Context, con *console.Console, c *client.Client,
 				con.Say("could not get the evidence of %s for %s/%s: %v", m.Name, m.Lab, m.Exercise, err)
 				continue
 			}
-			if err := client.WritePrivate(filepath.Join(dir, m.Lab, m.Exercise, name), text); err != nil {
+			if err := writePrivate(filepath.Join(dir, m.Lab, m.Exercise, name), text); err != nil {
 				return fmt.Errorf("write the evidence: %w", err)
 			}
 			written++

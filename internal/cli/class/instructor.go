@@ -18,7 +18,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/internal/console/overwrite"
-	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
@@ -110,7 +109,7 @@ tls and links.json, which are in the data folder.
 
 func classBackup(ctx context.Context, con *console.Console, c *client.Client, file string) error {
 	var n int64
-	err := atomicfile.Write(file, 0o600, func(w io.Writer) (err error) {
+	err := overwrite.Replace(file, 0o600, func(w io.Writer) (err error) {
 		n, err = c.Backup(ctx, w)
 		return err
 	})

@@ -63,7 +63,9 @@ Press ? for the list of keys.
 
 If no lab is running, the dashboard opens the catalogue. Without an engine, it
 offers a recording of the lab's first experiment. In a recording, you can look
-around and go back in time, but keys that change the lab need a live one.`,
+around and go back in time, but keys that change the lab need a live one.
+
+--record never replaces a file: if demo.cast exists, it writes demo-2.cast.`,
 		Example: `  ddsctl dash                                     the running lab, or the catalogue
   ddsctl dash sharded-redis --record demo.cast    record the screen, for asciinema and --replay
   ddsctl dash --record demo.jsonl.zst             record the data instead, compressed, for --replay
@@ -153,10 +155,13 @@ func dash(ctx context.Context, ws *workspace.Workspace, o dashOptions, execute E
 
 // checkOutputs refuses to write a recording or a picture over a file that the dashboard reads.
 func (o dashOptions) checkOutputs(inputs ...string) error {
-	if o.snapshot != "" {
-		return overwrite.Check("--snapshot", o.snapshot, inputs...)
+	switch o.snapshot {
+	case "":
+		return overwrite.CheckInputs("--record", o.record, inputs...)
+	case "-":
+		return nil
 	}
-	return overwrite.Check("--record", o.record, inputs...)
+	return overwrite.Check("--snapshot", o.snapshot, inputs...)
 }
 
 // dashLook chooses the theme based on flags and environment variables.
@@ -211,11 +216,15 @@ func dashRun(ctx context.Context, con *console.Console, o dashOptions, options t
 		return tui.Run(ctx, options, terminal)
 	}
 
-	file, err := record.Create(o.record)
+	opened, err := overwrite.Begin(con, o.record)
 	if err != nil {
 		return fmt.Errorf("start the recording: %w", err)
 	}
-	defer func() { err = errors.Join(err, file.Close()) }()
+	file, err := record.NewFile(opened)
+	if err != nil {
+		return fmt.Errorf("start the recording: %w", err)
+	}
+	defer func() { err = errors.Join(err, endRecording(con, file, opened.Name())) }()
 	if kind == record.OfData {
 		return tui.Run(ctx, recordingData(options, file), terminal)
 	}
@@ -226,6 +235,19 @@ func dashRun(ctx context.Context, con *console.Console, o dashOptions, options t
 	}
 	terminal.Recorder, options.Resized = cast, cast.Resize
 	return tui.Run(ctx, options, terminal)
+}
+
+// endRecording completes a recording. It removes one without a line, so that its name is free for the next attempt.
+func endRecording(con *console.Console, file *record.File, path string) error {
+	if err := file.Close(); err != nil || !file.IsEmpty() {
+		return err
+	}
+
+	con.Warn(path + " was not written, because the dashboard has shown no lab")
+	if info, err := os.Lstat(path); err != nil || !info.Mode().IsRegular() {
+		return nil // a pipe or a device is the user's
+	}
+	return os.Remove(path)
 }
 
 // recordKind returns what the file of --record is to contain.
@@ -301,12 +323,12 @@ func dashStill(ctx context.Context, con *console.Console, o dashOptions, options
 		_, err := fmt.Fprintln(con.Stdout, con.Encode(canvas, options.Theme, con.Color(con.Stdout)))
 		return err
 	}
-	write := map[string]func(*os.File) error{
-		".svg": func(f *os.File) error {
+	write := map[string]func(io.Writer) error{
+		".svg": func(f io.Writer) error {
 			return picture.SVG(f, canvas, look, "ddsctl dash "+options.Session.Project)
 		},
-		".png": func(f *os.File) error { return picture.PNG(f, canvas, look) },
-		".txt": func(f *os.File) error {
+		".png": func(f io.Writer) error { return picture.PNG(f, canvas, look) },
+		".txt": func(f io.Writer) error {
 			_, err := fmt.Fprintln(f, canvas.Encode(&cell.Palette{Plain: true, ASCII: look.ASCII}))
 			return err
 		},
@@ -337,15 +359,11 @@ func dashFilm(ctx context.Context, con *console.Console, o dashOptions, options 
 	if err != nil {
 		return err
 	}
-	return keepPicture(con, o.snapshot, func(f *os.File) error { return film.Write(f) })
+	return keepPicture(con, o.snapshot, film.Write)
 }
 
-func keepPicture(con *console.Console, path string, write func(*os.File) error) error {
-	file, err := os.Create(path)
-	if err != nil {
-		return fmt.Errorf("write the image: %w", err)
-	}
-	if err := errors.Join(write(file), file.Close()); err != nil {
+func keepPicture(con *console.Console, path string, write func(io.Writer) error) error {
+	if err := overwrite.Replace(path, 0o644, write); err != nil {
 		return fmt.Errorf("write the image: %w", err)
 	}
 	con.Say("wrote %s", path)

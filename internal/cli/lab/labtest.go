@@ -3,8 +3,7 @@ package lab
 import (
 	"context"
 	"fmt"
-	"os"
-	"path/filepath"
+	"io"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -18,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/lib/plural"
+	"github.com/ddsctl/ddsctl/lib/zstdfile"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -75,11 +75,12 @@ The exit code is 4 if something fails or could not be tested.`,
 	return cmd
 }
 
-// recordLabTest also saves the recording of a test that has failed or was interrupted, because it shows why.
+// recordLabTest also saves the recording of a test that has failed or was interrupted, because it shows why. Only
+// the recording of a test that has passed replaces a file.
 func recordLabTest(
 	ctx context.Context, ws *workspace.Workspace, dir string, options labtest.Options, file string,
 ) error {
-	if err := checkRecordingName(file, dir); err != nil {
+	if err := overwrite.Check("--record", file, dir); err != nil {
 		return err
 	}
 	options.Recorder = &recording.Recorder{}
@@ -89,22 +90,14 @@ func recordLabTest(
 		ws.Warn(file + " was not written, because no lesson, incident or experiment was played")
 		return err
 	}
-	if saveErr := recorded.Save(file); saveErr != nil {
-		return saveErr
-	}
-	ws.Say("wrote %s", file)
-	return err
-}
 
-// checkRecordingName finds mistakes in the name of a recording before the test, which takes minutes.
-func checkRecordingName(file, dir string) error {
-	if info, err := os.Stat(filepath.Dir(file)); err != nil || !info.IsDir() {
-		return exit.Usagef("--record %s: there is no folder %s: create it first", file, filepath.Dir(file))
+	write := func(w io.Writer) error { return zstdfile.Write(file, w, recorded.Write) }
+	written, saveErr := overwrite.Save(ws.Console, file, err == nil, write)
+	if saveErr != nil {
+		return fmt.Errorf("save the recording %s: %w", file, saveErr)
 	}
-	if info, err := os.Stat(file); err == nil && info.IsDir() {
-		return exit.Usagef("--record %s is a folder: name a file, such as lesson.jsonl.zst", file)
-	}
-	return overwrite.Check("--record", file, dir)
+	ws.Say("wrote %s", written)
+	return err
 }
 
 func labTest(ctx context.Context, ws *workspace.Workspace, dir string, options labtest.Options) error {

@@ -14,7 +14,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/internal/console/overwrite"
-	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/scenarios/curve"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
@@ -111,7 +110,7 @@ func scenarioReport(con *console.Console, o reportOptions, args []string) error 
 			return err
 		}
 		page := func(w io.Writer) error { return report.HTML(w, records...) }
-		if err := atomicfile.Write(o.html, 0o644, page); err != nil {
+		if err := overwrite.Replace(o.html, 0o644, page); err != nil {
 			return fmt.Errorf("write %s: %w", o.html, err)
 		}
 		if len(records) > 1 {
@@ -206,13 +205,14 @@ func writePictures(o reportOptions, records []record.Record, inputs []string, wr
 			name, draw = piece.Name+".png", func(w io.Writer) error { return piece.Scene.PNG(w, o.scale) }
 		}
 
-		if err := overwrite.Check("--pictures", filepath.Join(o.pictures, name), inputs...); err != nil {
+		path := filepath.Join(o.pictures, record.SafeName(name))
+		if err := overwrite.Check("--pictures", path, inputs...); err != nil {
 			return err
 		}
-		if err := (record.Folder{Path: o.pictures}).Write(name, draw); err != nil {
-			return err
+		if err := overwrite.Replace(path, 0o644, draw); err != nil {
+			return fmt.Errorf("write %s: %w", path, err)
 		}
-		wrote("%s", filepath.Join(o.pictures, name))
+		wrote("%s", path)
 	}
 	return nil
 }

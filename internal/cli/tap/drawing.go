@@ -4,12 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
-	"github.com/ddsctl/ddsctl/lib/atomicfile"
+	"github.com/ddsctl/ddsctl/internal/console/overwrite"
 	"github.com/ddsctl/ddsctl/lib/draw/sequence"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -38,8 +37,8 @@ func newDrawing(path string) (*drawing, error) {
 	if writers[filepath.Ext(path)] == nil {
 		return nil, exit.Usagef("--diagram %s: unknown file type: use .svg, or .mmd for Mermaid", path)
 	}
-	if _, err := os.Stat(filepath.Dir(path)); err != nil {
-		return nil, fmt.Errorf("--diagram %s: %w", path, err)
+	if err := overwrite.Check("--diagram", path); err != nil {
+		return nil, err
 	}
 	return &drawing{path: path, faults: history.New()}, nil
 }
@@ -53,7 +52,7 @@ func (d *drawing) add(s telemetry.Snapshot) {
 	d.faults.Add(telemetry.Snapshot{Time: s.Time, Faults: s.Faults})
 }
 
-func (d *drawing) save(con *console.Console, title string) error {
+func (d *drawing) save(con *console.Console, title string, finished bool) error {
 	if d == nil {
 		return nil
 	}
@@ -64,9 +63,11 @@ func (d *drawing) save(con *console.Console, title string) error {
 		title += fmt.Sprintf(" (%d omitted)", d.omitted)
 	}
 	diagram := pane.Sequence(title, d.exchanges, d.faults.Faults)
-	if err := atomicfile.Write(d.path, 0o644, func(w io.Writer) error { return writers[filepath.Ext(d.path)](diagram, w) }); err != nil {
+	write := func(w io.Writer) error { return writers[filepath.Ext(d.path)](diagram, w) }
+	written, err := overwrite.Save(con, d.path, finished, write)
+	if err != nil {
 		return fmt.Errorf("write the diagram: %w", err)
 	}
-	con.Say("wrote %s", d.path)
+	con.Say("wrote %s", written)
 	return nil
 }

@@ -105,7 +105,10 @@ func run(ctx context.Context, ws *workspace.Workspace, o options, args []string)
 	if err != nil && !errors.Is(err, syscall.EPIPE) && ctx.Err() == nil {
 		return err
 	}
-	return drawing.save(ws.Console, strings.TrimSpace("requests of "+picked.Name+" "+strings.Join(words, "")))
+
+	title := strings.TrimSpace("requests of " + picked.Name + " " + strings.Join(words, ""))
+	finished := o.length == 0 || ctx.Err() == nil // without --for, Ctrl-C is the normal end
+	return drawing.save(ws.Console, title, finished)
 }
 
 // tapper returns Snapshots with single requests.

@@ -58,7 +58,7 @@ func tapped(t *testing.T, format output.Format, text string, o options, lab ...t
 	d, err := newDrawing(o.diagram)
 	require.NoError(t, err)
 	if err = follow(t.Context(), con, (*script)(&lab), o, selected, nodes, d); err == nil {
-		err = d.save(con, "title")
+		err = d.save(con, "title", true)
 	}
 	return out.String(), messages.String(), err
 }

@@ -21,7 +21,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/overwrite"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
@@ -162,7 +161,7 @@ func trafficRun(ctx context.Context, con *console.Console, flags changed, args [
 		result.FailedResponses = run.FailedResponses()
 	}
 	unprinted := o.print(con, result, interrupted) // the files are also written if the terminal was closed
-	if err := errors.Join(unprinted, o.write(result, spec, windows, interrupted)); err != nil {
+	if err := errors.Join(unprinted, o.write(con, result, spec, windows, interrupted)); err != nil {
 		return err
 	}
 	if interrupted {
@@ -175,13 +174,22 @@ func trafficRun(ctx context.Context, con *console.Console, flags changed, args [
 	if next := trafficAdvice(report); next != "" {
 		con.Say("%s", next)
 	}
-	if slices.ContainsFunc(result.Expectations, func(r expect.Result) bool { return r.Verdict != expect.Holds }) {
+	if result.isUnmet() {
 		return exit.Status(exit.Unmet)
 	}
-	if report.TotalSucceeded == 0 && report.TotalFailed > 0 {
-		return fmt.Errorf("none of %d requests succeeded: %s", report.TotalFailed, report.Errors[0].Example)
+	return result.failure()
+}
+
+func (r trafficResult) isUnmet() bool {
+	return slices.ContainsFunc(r.Expectations, func(e expect.Result) bool { return e.Verdict != expect.Holds })
+}
+
+// failure returns the error of a run in which no request has succeeded, unless its expectations give a verdict on that.
+func (r trafficResult) failure() error {
+	if r.isUnmet() || r.TotalSucceeded > 0 || r.TotalFailed == 0 {
+		return nil
 	}
-	return nil
+	return fmt.Errorf("none of %d requests succeeded: %s", r.TotalFailed, r.Errors[0].Example)
 }
 
 // endOf returns the end of the last window.
@@ -207,13 +215,19 @@ func (o trafficRunOptions) checkOutputs(spec workload.Spec, stdin io.Reader) err
 	if file, redirected := stdin.(*os.File); redirected && slices.Contains(inputs, "-") {
 		inputs = append(inputs, file.Name()) // /dev/stdin, which leads to the file
 	}
+	if o.csv != "" && filepath.Clean(o.csv) == filepath.Clean(o.html) {
+		return exit.Usagef("--html %s would overwrite the file of --csv: choose another name for one of them", o.html)
+	}
 	return cmp.Or(overwrite.Check("--csv", o.csv, inputs...), overwrite.Check("--html", o.html, inputs...))
 }
 
 // write writes the files that the flags ask for.
-func (o trafficRunOptions) write(result trafficResult, spec workload.Spec, windows []telemetry.Snapshot, interrupted bool) error {
+func (o trafficRunOptions) write(
+	con *console.Console, result trafficResult, spec workload.Spec, windows []telemetry.Snapshot, interrupted bool,
+) error {
+	finished := !interrupted && result.failure() == nil
 	file := func(path string, write func(io.Writer) error) error {
-		if err := atomicfile.Write(path, 0o644, write); err != nil {
+		if _, err := overwrite.Save(con, path, finished, write); err != nil {
 			return fmt.Errorf("write %s: %w", path, err)
 		}
 		return nil

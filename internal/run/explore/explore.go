@@ -8,8 +8,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/console"
@@ -68,6 +66,8 @@ type Options struct {
 	noTraffic error
 	// earlierSweep is the result in Compare, for Calls, or nil.
 	earlierSweep *calls.Result
+	// unfinished is true if the exploration has ended early. Its page then replaces no file.
+	unfinished bool
 	// began is when the Budget began to run, without the time for builds. It is zero for a model.
 	began time.Time
 }
@@ -90,11 +90,6 @@ func Run(ctx context.Context, ws *workspace.Workspace, o Options, ref string) (e
 	}
 	if err != nil {
 		return err
-	}
-	if o.HTML != "" { // before minutes are spent on a result that cannot be saved
-		if info, err := os.Stat(filepath.Dir(o.HTML)); err != nil || !info.IsDir() {
-			return exit.Usagef("--html %s: the folder %s does not exist", o.HTML, filepath.Dir(o.HTML))
-		}
 	}
 	if err := overwrite.Check("--html", o.HTML, o.Compare, o.Model); err != nil {
 		return err
@@ -304,6 +299,7 @@ func tryFaults(
 	}
 	tellRefused(con, o, result.Refused)
 	tellLimits(con, result, o.Restart)
+	o.unfinished = ctx.Err() != nil
 	if err = errors.Join(err, saveExplored(con, o, definition, result), ctx.Err()); err != nil || o.Compare == "" {
 		return err
 	}

@@ -30,10 +30,11 @@ func (o Options) writePage(con *console.Console, write func(io.Writer) error) er
 	if o.HTML == "" {
 		return nil
 	}
-	if err := atomicfile.Write(o.HTML, 0o644, write); err != nil {
+	written, err := overwrite.Save(con, o.HTML, !o.unfinished, write)
+	if err != nil {
 		return fmt.Errorf("write the page: %w", err)
 	}
-	con.Say("wrote %s", o.HTML)
+	con.Say("wrote %s", written)
 	return nil
 }
 
@@ -92,16 +93,13 @@ func (o Options) testSetup(definition *labs.Lab, slug, project string) explore.S
 }
 
 func writeTest(con *console.Console, file string, test explore.Test) error {
-	written, err := os.OpenFile(file, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
-	if errors.Is(err, fs.ErrExist) {
-		con.Say("%s exists already and stays as it is", file)
-		return nil
-	}
-	if err == nil {
-		_, err = io.WriteString(written, test.Text)
-		err = errors.Join(err, written.Close())
-	}
+	err := atomicfile.Create(file, 0o644, func(w io.Writer) error {
+		_, err := io.WriteString(w, test.Text)
+		return err
+	})
 	switch {
+	case errors.Is(err, fs.ErrExist):
+		con.Say("%s exists already and stays as it is", file)
 	case err != nil:
 		return fmt.Errorf("write a scenario: %w", err)
 	case test.Fails:

@@ -19,7 +19,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/version"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/lib/userfile"
@@ -239,7 +238,7 @@ func (r *scenarioRuns) measure(ctx context.Context) error {
 	}
 	e := Environment(ctx, ws)
 	m.Measured = fmt.Sprintf("%s on %s/%s, kernel %s, %d CPUs", time.Now().Format(time.DateOnly), e.OS, e.Arch, e.Kernel, e.CPUs)
-	if err := atomicfile.Write(r.modelFile, 0o644, m.Encode); err != nil {
+	if err := overwrite.Replace(r.modelFile, 0o644, m.Encode); err != nil {
 		return fmt.Errorf("write the model: %w", err)
 	}
 	_, err = fmt.Fprintln(ws.Stdout, r.modelFile)

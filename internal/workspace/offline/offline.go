@@ -20,7 +20,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/implement"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/workspace/imagefile"
-	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/diagnosis"
@@ -86,7 +85,8 @@ func Export(
 		return Contents{}, err
 	}
 	c := Contents{Version: imagefile.Version, Arch: m.arch}
-	err = atomicfile.Write(file, 0o644, func(w io.Writer) (err error) { // first, so that a wrong folder is noticed before the builds
+	// The file is opened first, so that a folder that cannot be written is noticed before the builds.
+	err = overwrite.Replace(file, 0o644, func(w io.Writer) (err error) {
 		if c.Images, err = m.provide(ctx, requests); err != nil {
 			return err
 		}

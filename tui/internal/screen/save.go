@@ -1,15 +1,16 @@
 package screen
 
 import (
-	"errors"
+	"cmp"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"strings"
 	"unicode"
 
 	tea "charm.land/bubbletea/v2"
+
+	"github.com/ddsctl/ddsctl/lib/atomicfile"
 )
 
 // This file writes the pictures of the dashboard to the current folder.
@@ -27,11 +28,13 @@ func SaveFiles(s *Screen, project string, files ...SavedFile) tea.Cmd {
 	stem := fmt.Sprintf("ddsctl-%s-%s", fileName(project), s.Now().Format("20060102-150405"))
 	write := func() (first string, _ error) {
 		for _, f := range files {
-			if err := create(stem+f.Suffix, f.Write); err != nil {
+			created, err := atomicfile.CreateNumbered(stem+f.Suffix, 0o644, f.Write)
+			if err != nil {
 				return "", err
 			}
+			first = cmp.Or(first, created)
 		}
-		return stem + files[0].Suffix, nil
+		return first, nil
 	}
 
 	return RunAsync(write, func(first string, err error) tea.Cmd {
@@ -45,14 +48,6 @@ func SaveFiles(s *Screen, project string, files ...SavedFile) tea.Cmd {
 		}
 		return nil
 	})
-}
-
-func create(path string, write func(io.Writer) error) error {
-	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
-	if err != nil {
-		return err
-	}
-	return errors.Join(write(file), file.Close())
 }
 
 // fileName replaces characters that do not belong in a file's name.
