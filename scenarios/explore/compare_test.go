@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/ddsctl/ddsctl/scenarios/explore/gate"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/stretchr/testify/require"
 )
@@ -89,8 +90,14 @@ func TestAComparisonIgnoresChance(t *testing.T) {
 
 func TestAnInvariantThatWasNotCheckedIsNotFixed(t *testing.T) {
 	before := killedDB(func(_ *Result, o *Outcome) { o.Violations = []Violation{{Invariant: "no order is lost"}} })
-	require.Empty(t, killedDB(func(_ *Result, o *Outcome) { o.Unchecked = []string{"no order is lost"} }).Since(before).Changes)
-	require.Empty(t, killedDB(func(r *Result, _ *Outcome) { r.Invariants = nil }).Since(before).Changes)
+	for _, change := range []func(*Result, *Outcome){
+		func(_ *Result, o *Outcome) { o.Unchecked = []string{"no order is lost"} },
+		func(r *Result, _ *Outcome) { r.Invariants = nil },
+	} {
+		changes := killedDB(change).Since(before).Changes
+		require.Len(t, changes, 1)
+		require.True(t, changes[0].Unjudged)
+	}
 }
 
 func TestAViolationIsWorseEvenIfTheEarlierEffectOnUsersIsUnknown(t *testing.T) {
@@ -99,7 +106,8 @@ func TestAViolationIsWorseEvenIfTheEarlierEffectOnUsersIsUnknown(t *testing.T) {
 	changes := lost.Since(before).Changes
 	require.Len(t, changes, 1)
 	require.True(t, changes[0].Worse)
-	require.Empty(t, killedDB(unchanged).Since(before).Changes)
+	require.False(t, changes[0].Unjudged)
+	require.Empty(t, killedDB(unchanged).Since(before).Gate.Changes)
 }
 
 func TestAFaultThatOnlyOneResultHasIsNamed(t *testing.T) {
@@ -109,14 +117,13 @@ func TestAFaultThatOnlyOneResultHasIsNamed(t *testing.T) {
 		})
 	}
 	before := killedDB(unchanged)
-	c := outage("api").Since(before)
-	require.Empty(t, c.Changes)
-	require.Empty(t, c.Compared)
-	require.Len(t, c.Uncompared, 2)
-
-	for _, later := range []Result{outage("new"), outage("api", "db")} {
-		c = later.Since(before)
-		require.Len(t, c.Changes, 1)
-		require.True(t, c.Changes[0].Worse)
+	kinds := func(later Result) (all []gate.Kind) {
+		for _, change := range later.Since(before).Gate.Changes {
+			all = append(all, change.Kind)
+		}
+		return all
 	}
+	require.Equal(t, []gate.Kind{gate.NewlyCovered, gate.Unjudged}, kinds(outage("api")))
+	require.Equal(t, []gate.Kind{gate.AtNewTarget, gate.Unjudged}, kinds(outage("new")))
+	require.Equal(t, []gate.Kind{gate.Worse}, kinds(outage("api", "db")))
 }

@@ -52,6 +52,8 @@ type Options struct {
 	Recovery time.Duration // how long the lab may need to recover after a fault
 	// Budget is the time for everything. Trials that do not fit are left out. 0 means no limit.
 	Budget time.Duration
+	// Earlier is the result that this one will be compared with. Its faults come first, whatever the Budget.
+	Earlier Result
 	// Restart restarts the broken nodes if the lab does not recover by itself, and all nodes if that does not help. Otherwise
 	// Run stops then.
 	Restart bool
@@ -94,16 +96,17 @@ func (o Options) withDefaults() Options {
 
 // Fit returns how many trials fit into the budget, and how long these take. It is an estimate, because nobody knows how
 // long a lab needs to recover, and how many faults are repeated.
-func (o Options) Fit(trials int) (int, time.Duration) {
+func (o Options) Fit(trials []Trial) (int, time.Duration) {
 	o = o.withDefaults()
 	each := o.Hold + usualRecovery
 	if !o.Once {
 		each += each / 2
 	}
-	if o.Budget > 0 {
-		trials = min(trials, max(0, int((o.Budget-o.Rest)/each)))
+	fit := len(trials)
+	if optional := slices.IndexFunc(trials, func(t Trial) bool { return !t.required }); o.Budget > 0 && optional >= 0 {
+		fit = min(fit, max(optional, int((o.Budget-o.Rest)/each)))
 	}
-	return trials, o.Rest + time.Duration(trials)*each
+	return fit, o.Rest + time.Duration(fit)*each
 }
 
 // Event is the progress of Run.
@@ -186,15 +189,15 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 	r.BrokenBefore = e.brokenBefore
 	trials = byLoad(trials, e.restLoads(), e.checkedNodes()...) // more precisely than Plan could
 	trials, r.Unused = e.use.busiestFirst(trials)
-	trials = prioritize(trials, e.usual, e.checkedNodes()...)
-	fit, _ := o.Fit(len(trials))
+	trials = o.Earlier.First(prioritize(trials, e.usual, e.checkedNodes()...))
+	fit, _ := o.Fit(trials)
 	var unrepaired *Outcome
 	for _, t := range trials {
 		if !r.informative(t) {
 			continue
 		}
 		index := len(r.Outcomes)
-		late := o.Budget > 0 && w.Now().Sub(r.Start)+o.Hold+usualRecovery > o.Budget
+		late := o.Budget > 0 && !t.required && w.Now().Sub(r.Start)+o.Hold+usualRecovery > o.Budget
 		if late || ctx.Err() != nil || r.Stopped != "" {
 			r.Untried = append(r.Untried, t)
 			continue
@@ -202,6 +205,9 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 		t = t.now(w.Last())
 		o.Progress(Event{Trial: t, Index: index, Total: max(fit, index+1)})
 		outcome := e.try(ctx, t)
+		if outcome.needsRepetition() && !o.Once && ctx.Err() == nil {
+			outcome = e.try(ctx, t.now(w.Last()))
+		}
 		if ctx.Err() != nil {
 			r.Untried = append(r.Untried, t)
 			continue

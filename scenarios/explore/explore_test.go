@@ -299,7 +299,7 @@ func TestARetryStormIsNamed(t *testing.T) {
 
 func TestTheBudgetLimitsTheTrials(t *testing.T) {
 	o := Options{Budget: time.Minute}
-	fit, length := o.Fit(100)
+	fit, length := o.Fit(make([]Trial, 100))
 	require.Equal(t, 2, fit, "weak points are tried twice")
 	require.LessOrEqual(t, length, time.Minute)
 	r := explored(t, newShop(), Selection{}, o)

@@ -50,9 +50,12 @@ func (r Result) singleKills(pair Trial) []Outcome {
 }
 
 // informative reports whether a trial can show anything new. A pair cannot if one of its nodes alone causes an outage.
-// A pair that the user has named is always tried.
+// A pair that the user has named is always tried, and so is one that a comparison needs.
 func (r Result) informative(t Trial) bool {
-	return t.Kind != pairKind || t.selection.names(t) || !slices.ContainsFunc(r.singleKills(t), func(o Outcome) bool {
+	if !t.IsPair() || t.required || t.selection.names(t) {
+		return true
+	}
+	return !slices.ContainsFunc(r.singleKills(t), func(o Outcome) bool {
 		return !slices.ContainsFunc(o.Effects, func(e Effect) bool { return e.Level != Outage })
 	})
 }

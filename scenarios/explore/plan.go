@@ -28,6 +28,8 @@ type Trial struct {
 	restricted bool
 	// selection is the one that the trial was planned with.
 	selection Selection
+	// required is set if an earlier result has measured the fault, so that a comparison needs it.
+	required bool
 }
 
 // Words describes the trial briefly, such as "kill redis-2".

@@ -98,7 +98,7 @@ func (t Trial) Name() string {
 	}
 	roles := strings.Split(t.Role, arrow)
 	return replaced(t.Target, func(i int, node string) string {
-		if roles[i] == node {
+		if i >= len(roles) || roles[i] == node { // the trial may come from a file
 			return node
 		}
 		return node + " (" + roles[i] + ")"

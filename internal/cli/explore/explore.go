@@ -90,13 +90,14 @@ as a lost job.` + command.WhichTest,
 	flags.StringVar(&o.Save, "save", "", "folder for scenarios that reproduce the faults, with their traffic")
 	flags.StringVar(&o.Compare, "compare", "",
 		"earlier result (-o json) to compare with; with --calls, exit code 4 if a try is worse or unjudged")
-	flags.BoolVar(&o.FailIfWorse, "fail-if-worse", false, "with --compare: exit with code 4 if anything got worse, or nothing could be compared")
+	flags.BoolVar(&o.FailIfWorse, "fail-if-worse", false,
+		"with --compare: exit with code 4 if anything got worse, or can no longer be judged")
 	flags.BoolVar(&o.Simulated, "simulated", false, "explore a simulation of the lab, without containers")
 	flags.StringVar(&o.Model, "model", "", "with --simulated: file with service times, from \"ddsctl scenario measure\"")
 	flags.Uint64Var(&o.Seed, "seed", 1, "with --simulated: random seed for the traffic")
 	flags.VarP(format{&ws.Format, &o.JUnit}, "output", "o", "output format: table, json, yaml or junit")
 	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions([]string{"table", "json", "yaml", junit}, cobra.ShellCompDirectiveNoFileComp))
-	command.Excludes(cmd, "dry-run", "html", "save", "compare")
+	command.Excludes(cmd, "dry-run", "html", "save")
 	command.Excludes(cmd, "simulated", "keep")
 	command.Excludes(cmd, "calls", "restart")
 	command.Needs(cmd, "header", "target")

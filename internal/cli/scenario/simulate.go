@@ -23,8 +23,9 @@ lab. No container engine is needed.
 The service times come from a model file, SCENARIO` + model.Ending + `. It is next to
 the scenario's file, or in the working directory for a built-in scenario.
 "ddsctl scenario measure" writes it from the running lab. You can edit it to try
-thousands of nodes, another timeout, or hedged requests. Without a model file,
-the model is derived from the lab's files with assumed service times, which the
+thousands of nodes, another timeout, or hedged requests. If the scenario compares
+several designs, your changes apply to each of them. Without a model file, the
+model is derived from the lab's files with assumed service times, which the
 report lists.
 
 Exits with code 0 if every expectation holds, and with code 4 if one fails or

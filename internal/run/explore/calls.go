@@ -15,7 +15,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/lib/hint"
-	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -115,7 +114,7 @@ func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.
 			tellPlan(con, sofar, tries, budget, recreate != nil)
 			tellTimeLeft(con, sofar, len(tries), o.Budget, o.budgetLeft())
 			if o.Compare != "" && len(tries) > 0 {
-				con.Say("the faults of %s come first, and are all tried even if that exceeds the --budget", o.Compare)
+				tellRequired(con, o.Compare)
 			}
 		},
 		Select: func(all []calls.Try) ([]calls.Try, error) {
@@ -160,37 +159,9 @@ func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.
 	if err != nil || o.Compare == "" {
 		return err
 	}
-	return compareSweeps(con, result.Since(*o.earlierSweep), o.Compare)
-}
-
-// compareSweeps prints how a sweep differs from the earlier one in a file, and fails unless it is known to be no worse.
-func compareSweeps(con *console.Console, c calls.Comparison, file string) error {
-	headings := []string{
-		calls.Worse:        "Worse than in %s",
-		calls.Unjudged:     "Can no longer be judged, so the comparison with %s fails",
-		calls.AtNewCall:    "Findings on calls that are new since %s",
-		calls.NewlyCovered: "Newly covered: not a regression, because %s did not test this",
-		calls.NewWrite:     "Changed since %s: check whether this is intended",
-		calls.Uncompared:   "Not compared with %s",
-	}
-	for kind, heading := range headings {
-		var lines []string
-		for _, change := range c.Changes {
-			if change.Kind == calls.ChangeKind(kind) {
-				lines = append(lines, change.Subject+": "+change.Detail)
-			}
-		}
-		if len(lines) > 0 {
-			con.Say("\n%s:\n  - %s", fmt.Sprintf(heading, file), strings.Join(lines, "\n  - "))
-		}
-	}
-
-	if c.Passes() {
-		con.Say("\nNo regression since %s in %s.", file, plural.Count(c.Compared, "fault"))
-	} else {
-		con.Say("\nif that is intended, replace the file with the output of -o json")
-	}
-	return exit.UnmetUnless(c.Passes())
+	comparison := result.Since(*o.earlierSweep)
+	tellGate(con, comparison, o.Compare, "calls")
+	return exit.UnmetUnless(comparison.Passes())
 }
 
 func readSweep(file string) (*calls.Result, error) {
@@ -225,7 +196,9 @@ func reportSweep(con *console.Console, o Options, definition *labs.Lab, r calls.
 	var err error
 	switch {
 	case o.JUnit && o.earlierSweep != nil:
-		err = record.JUnit(con.Stdout, []record.Record{ComparedTryCases(r, r.Since(*o.earlierSweep))})
+		run := sweepAsRun(r)
+		run.Expectations = r.Since(*o.earlierSweep).Cases()
+		err = record.JUnit(con.Stdout, []record.Record{run})
 	case o.JUnit:
 		err = record.JUnit(con.Stdout, []record.Record{TryCases(r)})
 	case con.Format != output.Table:

@@ -142,9 +142,10 @@ func TestAComparisonSaysWhyItFailsAndJUnitAgrees(t *testing.T) {
 		require.NoError(t, err)
 
 		var printed strings.Builder
-		err = compareSweeps(console.New(strings.NewReader(""), &printed, &printed), c.now.Since(*earlier), "known.json")
+		comparison := c.now.Since(*earlier)
+		tellGate(console.New(strings.NewReader(""), &printed, &printed), comparison, "known.json", "calls")
 		require.Contains(t, printed.String(), text)
-		require.Equal(t, c.passes, err == nil, text)
+		require.Equal(t, c.passes, comparison.Passes(), text)
 
 		junit := sweepReport(t, Options{JUnit: true, earlierSweep: earlier}, c.now)
 		require.Equal(t, c.passes, !strings.Contains(junit, "<error") && !strings.Contains(junit, "<failure"), junit)

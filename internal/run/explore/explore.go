@@ -31,7 +31,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/live"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/simulate"
-	"github.com/ddsctl/ddsctl/scenarios/simulate/model"
 )
 
 // Options are the options for exploring a lab.
@@ -80,13 +79,12 @@ func Run(ctx context.Context, ws *workspace.Workspace, o Options, ref string) (e
 	if err := o.checkCalls(); err != nil {
 		return err
 	}
-	var before explore.Result
 	switch {
 	case o.Compare == "":
 	case o.Calls:
 		o.earlierSweep, err = stoppable.Call(ctx, func() (*calls.Result, error) { return readSweep(o.Compare) })
 	default:
-		before, err = stoppable.Call(ctx, func() (explore.Result, error) { return readExplored(o.Compare) })
+		o.Earlier, err = stoppable.Call(ctx, func() (explore.Result, error) { return readExplored(o.Compare) })
 	}
 	if err != nil {
 		return err
@@ -98,7 +96,7 @@ func Run(ctx context.Context, ws *workspace.Workspace, o Options, ref string) (e
 		return exit.Usagef("--dry-run has no results for -o junit: use -o json")
 	}
 	if o.Simulated {
-		return exploreSimulated(ctx, ws.Console, o, ref, before)
+		return exploreSimulated(ctx, ws.Console, o, ref)
 	}
 	if o.Model != "" {
 		return exit.Usagef("--model is for a simulation: add --simulated")
@@ -107,14 +105,12 @@ func Run(ctx context.Context, ws *workspace.Workspace, o Options, ref string) (e
 	request := workspace.Request{Ref: ref, Source: o.Source, IfRunning: workspace.Reuse, DryRun: o.DryRun}
 	kind := workspace.KeptIf(o.Keep)
 	return ws.ForTest(ctx, request, kind, func(ws *workspace.Workspace, request workspace.Request) error {
-		return exploreLab(ctx, ws, o, request, before)
+		return exploreLab(ctx, ws, o, request)
 	})
 }
 
 // exploreLab explores real containers.
-func exploreLab(
-	ctx context.Context, ws *workspace.Workspace, o Options, request workspace.Request, before explore.Result,
-) (err error) {
+func exploreLab(ctx context.Context, ws *workspace.Workspace, o Options, request workspace.Request) (err error) {
 	request.Check = func(files *labs.Lab, _ engine.State) error {
 		return cmp.Or(o.checkPage(files), o.use(explore.DeclaredTraffic(files)))
 	}
@@ -127,7 +123,7 @@ func exploreLab(
 		return err
 	case up.Files != nil && o.DryRun: // it is not running
 		ws.Say("%s is not running, so this plan comes from the links that its files declare", up.Lab.Name)
-		return exploreModel(ctx, ws.Console, o, up.Files, before)
+		return exploreModel(ctx, ws.Console, o, request.Ref, up.Files)
 	case up.Files != nil:
 		up.SayUp()
 	}
@@ -148,7 +144,7 @@ func exploreLab(
 	var earlier egress.Refusals // of the copies that a sweep has replaced
 	o.readRefused = func() egress.Refusals { return egress.Sum(earlier, ws.Refused(ctx, up.Lab.Name)) }
 	if !o.Calls {
-		return tryFaults(ctx, ws.Console, o, lab, lab.Definition, before)
+		return tryFaults(ctx, ws.Console, o, lab, lab.Definition)
 	}
 	if !up.Started() { // its data is not ours to remove
 		return sweepCalls(ctx, ws.Console, o, lab, nil)
@@ -203,7 +199,7 @@ func (o *Options) use(traffic []workload.Spec, err error) error {
 }
 
 // exploreSimulated explores a model of the lab.
-func exploreSimulated(ctx context.Context, con *console.Console, o Options, ref string, before explore.Result) error {
+func exploreSimulated(ctx context.Context, con *console.Console, o Options, ref string) error {
 	if ref == "" {
 		return exit.Usagef("name a lab or a folder to simulate, such as `ddsctl explore sharded-redis --simulated`")
 	}
@@ -211,34 +207,34 @@ func exploreSimulated(ctx context.Context, con *console.Console, o Options, ref 
 	if err != nil {
 		return err
 	}
-	return exploreModel(ctx, con, o, definition, before)
+	return exploreModel(ctx, con, o, ref, definition)
 }
 
 // exploreModel explores a simulation of the lab with these files.
-func exploreModel(
-	ctx context.Context, con *console.Console, o Options, definition *labs.Lab, before explore.Result,
-) (err error) {
+func exploreModel(ctx context.Context, con *console.Console, o Options, ref string, definition *labs.Lab) (err error) {
 	if err := o.use(explore.DeclaredTraffic(definition)); err != nil {
 		return err
 	}
-	m := model.Of(definition)
+	var edited *scenario.EditedModel
 	if o.Model != "" {
-		if m, err = scenario.ReadModel(ctx, o.Model, definition); err != nil {
+		if edited, err = scenario.ReadModel(ctx, o.Model, o.Source, ref, definition); err != nil {
 			return err
 		}
+	}
+	m, err := edited.For(con, definition)
+	if err != nil {
+		return err
 	}
 	o.Once = o.Simulated
 	lab, err := simulate.Open(definition, m, o.Seed, time.Now())
 	if err != nil {
 		return err
 	}
-	return tryFaults(ctx, con, o, lab, definition, before)
+	return tryFaults(ctx, con, o, lab, definition)
 }
 
 // tryFaults plans and tries the faults, and prints and saves the result. definition is nil for an attached project.
-func tryFaults(
-	ctx context.Context, con *console.Console, o Options, lab explore.Lab, definition *labs.Lab, before explore.Result,
-) error {
+func tryFaults(ctx context.Context, con *console.Console, o Options, lab explore.Lab, definition *labs.Lab) error {
 	if err := o.checkPage(definition); err != nil {
 		return err
 	}
@@ -262,13 +258,17 @@ func tryFaults(
 	}
 	warnOfUnion(con, o.Only, explore.Kinds())
 	o.Budget = o.budgetLeft()
-	fit, usual := o.Fit(len(trials))
+	ordered := o.Earlier.First(trials)
+	fit, usual := o.Fit(ordered)
 	length := expectedLength(o.Options, fit, usual)
 	if o.DryRun {
-		return tellTrials(con, trials, fit, length)
+		return tellTrials(con, ordered, fit, length)
 	}
 	if !o.Simulated {
 		con.Say("%s: %s while its traffic is running, in %s", seen.Project, plural.Count(fit, "fault"), length)
+		if o.Compare != "" {
+			tellRequired(con, o.Compare)
+		}
 	}
 	progress := con.Progress()
 	o.Progress = func(e explore.Event) { showTrial(progress, e) }
@@ -284,10 +284,10 @@ func tryFaults(
 		result.Broken, result.Repair = "", ""
 	}
 	defer tellAftermath(con, result)
-	comparison := result.Since(before)
+	comparison := result.Since(o.Earlier)
 	switch {
 	case o.JUnit && o.Compare != "":
-		err = record.JUnit(con.Stdout, []record.Record{ChangeCases(result, comparison)})
+		err = record.JUnit(con.Stdout, []record.Record{changeCases(result, comparison.Gate)})
 	case o.JUnit:
 		err = record.JUnit(con.Stdout, []record.Record{WeakPointCases(result)})
 	case o.Compare != "":
@@ -303,7 +303,11 @@ func tryFaults(
 	if err = errors.Join(err, saveExplored(con, o, definition, result), ctx.Err()); err != nil || o.Compare == "" {
 		return err
 	}
-	return judgeComparison(con, result, comparison, o.FailIfWorse)
+	tellGate(con, comparison.Gate, o.Compare, "nodes and links")
+	if !o.FailIfWorse && !comparison.Gate.Passes() {
+		con.Say("with --fail-if-worse, this result has the exit code %d", exit.Unmet)
+	}
+	return exit.UnmetUnless(!o.FailIfWorse || comparison.Gate.Passes())
 }
 
 func readExplored(file string) (r explore.Result, err error) {

@@ -1,56 +1,81 @@
 package explore
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
+	"github.com/ddsctl/ddsctl/scenarios/explore/gate"
 )
-
-func trialWords(t explore.Trial) string { return strings.TrimSpace(t.Words()) }
 
 // tellComparison prints the changes, and the weak points that have become worse.
 func tellComparison(con *console.Console, r explore.Result, c explore.Comparison) error {
 	rows := [][]string{}
 	for _, change := range c.Changes {
 		verdict := "better"
-		if change.Worse {
+		if change.Unjudged {
+			verdict = "unknown"
+		} else if change.Worse {
 			verdict = "worse"
 		}
-		rows = append(rows, []string{trialWords(change.Trial), change.About, change.Was, change.Now, verdict})
+		fault := strings.TrimSpace(change.Trial.Words())
+		rows = append(rows, []string{fault, change.About, change.Was, change.Now, verdict})
 	}
 	if err := con.Print(c.Changes, []string{"FAULT", "WHAT", "BEFORE", "NOW", ""}, rows); err != nil {
 		return err
 	}
+
 	if con.Format == output.Table {
-		noWorse := func(f explore.Finding) bool { return len(Worse(c, f.Trial)) == 0 }
-		tellFindings(con, r.Project, slices.DeleteFunc(slices.Clone(r.Findings), noWorse))
-	}
-	if len(c.Changes) == 0 && len(c.Compared) > 0 {
-		con.Say("nothing has changed noticeably in %s; %s now",
-			plural.Count(len(c.Compared), "fault"), plural.Count(len(r.Findings), "weak point"))
+		tellFindings(con, r.Project, slices.DeleteFunc(slices.Clone(r.Findings), func(f explore.Finding) bool {
+			return !slices.ContainsFunc(c.Changes, func(change explore.Change) bool {
+				return change.Worse && !change.Unjudged && sameTrial(change.Trial, f.Trial)
+			})
+		}))
 	}
 	return nil
 }
 
-// judgeComparison prints what could not be compared. With failIfWorse, it returns the status Unmet unless the lab is
-// known to be no worse.
-func judgeComparison(con *console.Console, r explore.Result, c explore.Comparison, failIfWorse bool) error {
-	if len(c.Compared) == 0 {
-		con.Say(NothingCompared)
-	} else if len(c.Uncompared) > 0 {
-		var words []string
-		for _, t := range c.Uncompared {
-			words = append(words, t.Words())
+// tellGate prints the verdict of a comparison with the result in a file, and its reasons. places names what is broken,
+// such as "calls".
+func tellGate(con *console.Console, c gate.Comparison, file, places string) {
+	headings := []string{
+		gate.Worse:        "Worse than in %s",
+		gate.Unjudged:     "Can no longer be judged, so the comparison with %s fails",
+		gate.AtNewTarget:  "Findings on " + places + " that are new since %s",
+		gate.NewlyCovered: "Newly covered: not a regression, because %s did not test this",
+		gate.Remarkable:   "Changed since %s: check whether this is intended",
+		gate.Uncompared:   "Not compared with %s",
+	}
+	for kind, heading := range headings {
+		changes := c.Changes
+		if gate.Kind(kind).Fails() {
+			changes = c.Failures()
 		}
-		con.Say("not compared, because only one of the results has them: %s", strings.Join(words, ", "))
+		var lines []string
+		for _, change := range changes {
+			if change.Kind == gate.Kind(kind) {
+				lines = append(lines, change.Subject+": "+change.Detail)
+			}
+		}
+		if len(lines) > 0 {
+			con.Say("\n%s:\n  - %s", fmt.Sprintf(heading, file), strings.Join(lines, "\n  - "))
+		}
 	}
-	if Incomplete(r, c) {
-		con.Say("it is unknown whether the lab got worse, because an invariant could not be measured")
+
+	if c.Passes() {
+		con.Say("\nNo regression since %s in %s.", file, plural.Count(len(c.Compared), "fault"))
+	} else {
+		con.Say("\nif that is intended, replace the file with the output of -o json, without --compare")
 	}
-	return exit.UnmetUnless(!failIfWorse || PassesGate(r, c))
 }
+
+// tellRequired announces that a comparison can take longer than the budget.
+func tellRequired(con *console.Console, file string) {
+	con.Say("the faults of %s come first, and are all tried even if that exceeds the --budget", file)
+}
+
+func sameTrial(a, b explore.Trial) bool { return a.Kind == b.Kind && a.Target == b.Target }

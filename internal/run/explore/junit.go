@@ -2,12 +2,14 @@ package explore
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 	"github.com/ddsctl/ddsctl/scenarios/explore/calls"
+	"github.com/ddsctl/ddsctl/scenarios/explore/gate"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
 
@@ -40,7 +42,7 @@ func WeakPointCases(r explore.Result) record.Record {
 			e.Verdict = expect.Fails
 		} else if o.Error != "" || o.Worst() == explore.Unknown {
 			e.Verdict = expect.Unknown
-			e.Why = cmp.Or(o.Error, "the fault was not verified, or there were too few requests")
+			e.Why = cmp.Or(o.Error, explore.NoEvidence)
 		} else if len(o.Unchecked) > 0 {
 			e.Verdict, e.Why = expect.Unknown, "not checked: "+strings.Join(o.Unchecked, ", ")
 		}
@@ -53,25 +55,16 @@ func WeakPointCases(r explore.Result) record.Record {
 	return run
 }
 
-// ChangeCases returns a run with an expectation for each fault that was compared. It fails if something has become
-// worse.
-func ChangeCases(r explore.Result, c explore.Comparison) record.Record {
+// changeCases returns a run that passes exactly if a comparison does. Its failures have the evidence of their faults.
+func changeCases(r explore.Result, c gate.Comparison) record.Record {
 	run := asRun(r)
-	for _, t := range append([]explore.Trial{{Kind: "none"}}, c.Compared...) {
-		e := expect.Result{Text: t.Words(), Verdict: expect.Holds, Expected: "no change for the worse"}
-		if t.Target == "" {
-			e.Text = "without faults"
+	run.Expectations = c.Cases()
+	for i, e := range run.Expectations {
+		at := slices.IndexFunc(r.Findings, func(f explore.Finding) bool { return f.Trial.Words() == e.Text })
+		if at >= 0 && e.Verdict == expect.Fails {
+			text, evidence := weakPointOf(r, r.Findings[at].Trial)
+			run.Expectations[i].Why = strings.TrimSpace(e.Why + "\n" + text + "\n" + evidence)
 		}
-		if worse := Worse(c, t); len(worse) > 0 {
-			text, evidence := weakPointOf(r, t)
-			e.Verdict, e.Measured, e.Why = expect.Fails, strings.Join(worse, "; "), text+"\n"+evidence
-		} else if names := unmeasured(r, t); len(names) > 0 {
-			e.Verdict, e.Why = expect.Unknown, "not checked: "+strings.Join(names, ", ")
-		}
-		run.Expectations = append(run.Expectations, e)
-	}
-	if len(c.Compared) == 0 {
-		run.Error = NothingCompared
 	}
 	return run
 }
@@ -80,32 +73,6 @@ func ChangeCases(r explore.Result, c explore.Comparison) record.Record {
 func sweepAsRun(r calls.Result) record.Record {
 	end := r.Start.Add(time.Duration(r.Seconds * float64(time.Second)))
 	return record.Record{Scenario: "explore --calls", Lab: r.Lab, Start: r.Start, End: end, Refused: r.Refused}
-}
-
-// ComparedTryCases returns a run that passes exactly if a comparison does. It has an expectation for each change that
-// fails it, and for each other try with a verdict.
-func ComparedTryCases(r calls.Result, c calls.Comparison) record.Record {
-	run := sweepAsRun(r)
-	listed := map[string]bool{}
-	add := func(e expect.Result) {
-		e.Expected = "no regression"
-		listed[e.Text] = true
-		run.Expectations = append(run.Expectations, e)
-	}
-
-	for _, change := range c.Changes {
-		if change.Kind == calls.Unjudged {
-			add(expect.Result{Text: change.Subject, Verdict: expect.Unknown, Why: change.Detail})
-		} else if change.Kind.Fails() {
-			add(expect.Result{Text: change.Subject, Verdict: expect.Fails, Measured: change.Detail})
-		}
-	}
-	for _, o := range r.Outcomes {
-		if o.Verdict != expect.Unknown && !listed[o.Title()] {
-			add(expect.Result{Text: o.Title(), Verdict: expect.Holds, Measured: o.Story()})
-		}
-	}
-	return run
 }
 
 // TryCases returns a run with an expectation for each try, for JUnit. A try that the budget has left out is unknown.

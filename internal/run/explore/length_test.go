@@ -19,7 +19,7 @@ func TestTheEstimateAllowsForSlowRecoveries(t *testing.T) {
 		"about 2m34s, or 5m56s if the lab recovers slowly": {Budget: 5 * time.Minute},
 		"about 1m46s": {Once: true, Recovery: time.Second},
 	} {
-		fit, usual := o.Fit(8)
+		fit, usual := o.Fit(make([]explore.Trial, 8))
 		require.Equal(t, want, expectedLength(o, fit, usual))
 	}
 }

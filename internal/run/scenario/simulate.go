@@ -3,11 +3,8 @@ package scenario
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
@@ -18,13 +15,9 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/overwrite"
 	"github.com/ddsctl/ddsctl/internal/version"
 	"github.com/ddsctl/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
-	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/scenarios/curve"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/scenarios/library"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/report"
 	"github.com/ddsctl/ddsctl/scenarios/script"
@@ -65,13 +58,23 @@ func Simulate(ctx context.Context, ws *workspace.Workspace, o SimulateOptions, r
 			return err
 		}
 	}
-	for _, entry := range curve.Entries(found.Scenario) {
-		lab, m, err := runs.modelOf(ctx, o, entry)
+	var edited *EditedModel
+	for i, entry := range curve.Entries(found.Scenario) {
+		lab, err := runs.source(entry).Open(ctx, found.Lab())
 		if err != nil {
 			return err
 		}
-		if o.ShowModel {
-			return m.Encode(ws.Stdout)
+		if o.ShowModel { // the output may go to the model's file, which the shell has already emptied
+			return model.Of(lab).Encode(ws.Stdout)
+		}
+		if i == 0 {
+			if edited, err = runs.readModel(ctx, o.Model, lab); err != nil {
+				return err
+			}
+		}
+		m, err := edited.For(ws.Console, lab)
+		if err != nil {
+			return err
 		}
 		begun := time.Now()
 		run, err := simulate.Run(ctx, lab, m, found.Scenario, simulate.Options{Scenario: found.Name, Seed: o.Seed, Entry: entry, Start: begun,
@@ -142,56 +145,6 @@ func compared(con *console.Console, o SimulateOptions, simulated, measured recor
 		return exit.Status(exit.Unmet)
 	}
 	return nil
-}
-
-// modelFile returns the default path of a scenario's model.
-func modelFile(found library.Found) string {
-	if found.File == "" {
-		return found.Name + model.Ending
-	}
-	return strings.TrimSuffix(found.File, filepath.Ext(found.File)) + model.Ending
-}
-
-// modelOf opens the lab of an entry in its variant, and returns it with its model.
-func (r *scenarioRuns) modelOf(ctx context.Context, o SimulateOptions, entry script.Compare) (*labs.Lab, *model.Model, error) {
-	lab, err := r.source(entry).Open(ctx, r.found.Lab())
-	if err != nil {
-		return nil, nil, err
-	}
-	file := o.Model
-	if file == "" {
-		if o.ShowModel { // the output may go to that very file, which the shell has already emptied
-			return lab, model.Of(lab), nil
-		}
-		file = modelFile(r.found)
-	}
-	m, err := ReadModel(ctx, file, lab)
-	if errors.Is(err, fs.ErrNotExist) && o.Model == "" {
-		return lab, model.Of(lab), nil
-	}
-	if err != nil {
-		return nil, nil, err
-	}
-	r.ws.Say("using the model %s", file)
-	return lab, m, nil
-}
-
-// ReadModel reads the model of a lab from a file.
-func ReadModel(ctx context.Context, file string, lab *labs.Lab) (*model.Model, error) {
-	m, err := stoppable.Call(ctx, func() (*model.Model, error) {
-		text, err := userfile.Read(file, userfile.Text)
-		if err != nil {
-			return nil, fmt.Errorf("read the model: %w", err)
-		}
-		return model.Decode(file, text)
-	})
-	if err != nil {
-		return nil, err
-	}
-	if m.Lab != lab.Slug {
-		return nil, hint.Wrap(fmt.Errorf("%s is a model of the lab %s, not of %s", file, m.Lab, lab.Slug), "choose another model with --model")
-	}
-	return m, nil
 }
 
 // Measure writes a model with the service times of a scenario's lab.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/explore/gate"
 )
 
 // routes is a shop with an action for each of some functions. Their names are /a, /b and so on.
@@ -138,8 +139,8 @@ func TestAStuckActionDoesNotEndTheOthers(t *testing.T) {
 
 		got := changesOf(sweepOfRoutes(t, o, withLock("lock", time.Hour), swallowing).Since(earlier))
 		require.Equal(t, changes{
-			"/a: " + guilty: Worse, "/a: error api → redis SET lock": Unjudged,
-			"/a: error api → redis DEL lock": Unjudged, "/a: lose-response api → redis DEL lock": Unjudged,
+			"/a: " + guilty: gate.Worse, "/a: error api → redis SET lock": gate.Unjudged,
+			"/a: error api → redis DEL lock": gate.Unjudged, "/a: lose-response api → redis DEL lock": gate.Unjudged,
 		}, got)
 	})
 }

@@ -115,7 +115,7 @@ func TestAnEarlierFindingBlocksNeitherASweepNorItsScenario(t *testing.T) {
 		o := options(counted(chargedTwice))
 		o.Select = Selecting([]string{"lose-response", "pieces"}, nil)
 		r := sweepOf(t, used(retrying), o)
-		require.Equal(t, []Violation{{chargedTwice, "6"}}, r.BrokenBefore)
+		require.Equal(t, []Violation{violationOf(chargedTwice, "6")}, r.BrokenBefore)
 		require.Equal(t, []string{"pieces api → payments POST /charge"}, triesWith(r, expect.Holds))
 		require.Len(t, r.Findings, 1)
 		require.Equal(t, "7, and 6 before the fault", r.Findings[0].Measured)

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/explore/gate"
 )
 
 // HasJudged reports whether a fault at a call between two services has a verdict.
@@ -18,50 +18,12 @@ func (r Result) HasJudged() bool {
 	})
 }
 
-// ChangeKind is a way in which a sweep differs from an earlier one.
-type ChangeKind int
-
-// The kinds of changes.
-const (
-	Worse        ChangeKind = iota // a try has a worse outcome
-	Unjudged                       // a try, an action or an invariant can no longer be judged
-	AtNewCall                      // a call that is new has a finding
-	NewlyCovered                   // an old call has a finding that the earlier sweep did not look for
-	NewWrite                       // a try changes data that it left alone before, which may be intended
-	Uncompared                     // the flags or the budget have left something out
-)
-
-// Fails reports whether such a change fails the comparison.
-func (k ChangeKind) Fails() bool { return k <= AtNewCall }
-
-// Change is a difference from an earlier sweep.
-type Change struct {
-	Kind ChangeKind
-	// Subject is the Title of a try, or names an action, a call or an invariant.
-	Subject string
-	Detail  string
-}
-
-// Comparison is how a sweep differs from an earlier one. It leaves out what has become better.
-type Comparison struct {
-	Changes []Change
-	// Compared is the number of tries that have a verdict in both.
-	Compared int
-}
-
-// Passes reports whether the system is known to be no worse.
-func (c Comparison) Passes() bool {
-	return !slices.ContainsFunc(c.Changes, func(change Change) bool { return change.Kind.Fails() })
-}
-
-func (c *Comparison) add(kind ChangeKind, subject, detail string) {
-	if change := (Change{kind, subject, detail}); !slices.Contains(c.Changes, change) {
-		c.Changes = append(c.Changes, change)
-	}
-}
+// comparison collects how a sweep differs from an earlier one.
+type comparison struct{ gate.Comparison }
 
 // Since compares a result with an earlier one, try by try.
-func (r Result) Since(earlier Result) (c Comparison) {
+func (r Result) Since(earlier Result) gate.Comparison {
+	var c comparison
 	e := earlier.alignedWith(r)
 	for _, o := range r.Outcomes {
 		c.addOutcome(e, o)
@@ -70,44 +32,40 @@ func (r Result) Since(earlier Result) (c Comparison) {
 	c.addGaps(e, r)
 	c.addMissingInvariants(e, r)
 
-	switch {
-	case !c.Passes():
-	case !r.HasJudged():
-		c.add(Unjudged, "the sweep", "no fault at a call between two services has a verdict")
-	case c.Compared == 0:
-		c.add(Unjudged, "the sweep", "no try has a verdict in both results; use the same --only and --skip")
+	if c.Passes() && !r.HasJudged() {
+		c.Add(gate.Unjudged, "the sweep", "no fault at a call between two services has a verdict")
 	}
-	return c
+	return c.Comparison
 }
 
-func (c *Comparison) addOutcome(e earlierSweep, o Outcome) {
+func (c *comparison) addOutcome(e earlierSweep, o Outcome) {
 	was := e.expected(o.Try)
 	switch {
 	case was == nil && o.Verdict != expect.Fails:
 	case was == nil && e.isNewCall(o.Try):
-		c.add(AtNewCall, o.Title(), o.Story())
+		c.Add(gate.AtNewTarget, o.Title(), o.Story())
 	case was == nil:
-		c.add(NewlyCovered, o.Title(), o.Story())
+		c.Add(gate.NewlyCovered, o.Title(), o.Story())
 	case o.Verdict == expect.Unknown && !e.lacksEvidenceFor(o):
-		c.add(Unjudged, o.Title(), o.Why)
+		c.Add(gate.Unjudged, o.Title(), o.Why)
 	default:
-		c.Compared++
+		c.Compared = append(c.Compared, o.Title())
 		added := slices.DeleteFunc(slices.Concat(o.Violations, e.overruledIn(*was, o)), func(v Violation) bool {
 			return was.accepts(o, v)
 		})
 		regressed := slices.ContainsFunc(added, func(v Violation) bool { return e.rulesOut(*was, o, v) })
 		if regressed || e.failsUser(*was, o) {
-			c.add(Worse, o.Title(), fmt.Sprintf("%s (before: %s)", o.Story(), was.Story()))
+			c.Add(gate.Worse, o.Title(), fmt.Sprintf("%s (before: %s)", o.Story(), was.Story()))
 		} else if len(added) > 0 {
-			c.add(NewlyCovered, o.Title(), o.Story())
-		} else if remark := o.unusualWriteRemark(); remark != "" && remark != was.unusualWriteRemark() {
-			c.add(NewWrite, o.Title(), remark)
+			c.Add(gate.NewlyCovered, o.Title(), o.Story())
+		} else if len(o.UnusualWrites) > 0 && !slices.Equal(o.UnusualWrites, was.UnusualWrites) {
+			c.Add(gate.Remarkable, o.Title(), o.unusualWriteRemark())
 		}
 	}
 }
 
 // addMissingTries adds the tries that the earlier sweep has judged, and that were not made.
-func (c *Comparison) addMissingTries(e earlierSweep, r Result) {
+func (c *comparison) addMissingTries(e earlierSweep, r Result) {
 	deselected := 0
 	for _, was := range e.Outcomes {
 		made := slices.ContainsFunc(r.Outcomes, func(o Outcome) bool { return o.is(was.Try) })
@@ -115,47 +73,47 @@ func (c *Comparison) addMissingTries(e earlierSweep, r Result) {
 		switch now := r.recordingOf(was.Action); {
 		case made, was.Verdict == expect.Unknown, now.Error != "": // addGaps reports the error
 		case untried >= 0:
-			c.add(Unjudged, was.Title(), r.Untried[untried].Why)
+			c.Add(gate.Unjudged, was.Title(), r.Untried[untried].Why)
 		case now.Action.Name == "":
-			c.add(Unjudged, was.Action.Name, "no workload has this action")
+			c.Add(gate.Unjudged, was.Action.Name, "no workload has this action")
 		case slices.ContainsFunc(r.deselected, was.is):
 			deselected++
 		default:
-			c.add(Unjudged, was.callTitle(), "the action no longer makes this call each time")
+			c.Add(gate.Unjudged, was.callTitle(), "the action no longer makes this call each time")
 		}
 	}
 
 	if deselected > 0 {
-		c.add(Uncompared, countTries(deselected), "left out by --only or --skip")
+		c.Add(gate.Uncompared, countTries(deselected), "left out by --only or --skip")
 	}
 }
 
 // addGaps adds the actions that have stopped working, and the new calls without a verdict.
-func (c *Comparison) addGaps(e earlierSweep, r Result) {
+func (c *comparison) addGaps(e earlierSweep, r Result) {
 	for _, a := range r.Actions {
 		if before := e.recordingOf(a.Action).Error; a.Error != "" && (before == "" || before == OverBudget) {
-			c.add(Unjudged, a.Action.Name, a.Error)
+			c.Add(gate.Unjudged, a.Action.Name, a.Error)
 		}
 		for _, call := range a.Calls {
 			t := Try{Action: a.Action, Call: call}
 			judged := func(o Outcome) bool { return o.sharesCall(t) && o.Verdict != expect.Unknown }
 			if e.isNewCall(t) && !slices.ContainsFunc(r.Outcomes, judged) {
-				c.add(Uncompared, t.callTitle(), "this call is new, and none of its tries was judged")
+				c.Add(gate.Uncompared, t.callTitle(), "this call is new, and none of its tries was judged")
 			}
 		}
 	}
 }
 
 // addMissingInvariants adds those that the earlier sweep has checked, and this one has not.
-func (c *Comparison) addMissingInvariants(e earlierSweep, r Result) {
+func (c *comparison) addMissingInvariants(e earlierSweep, r Result) {
 	for _, name := range e.knownInvariants() {
 		broken := slices.ContainsFunc(r.Uncounted, Violation{Invariant: name}.sameInvariant)
 		switch {
 		case slices.Contains(r.Invariants, name):
 		case broken, slices.Contains(r.Unchecked, name):
-			c.add(Unjudged, strconv.Quote(name), "this invariant is broken without a fault, or cannot be measured")
+			c.Add(gate.Unjudged, strconv.Quote(name), "this invariant is broken without a fault, or cannot be measured")
 		default:
-			c.add(Unjudged, strconv.Quote(name), "this invariant was removed or renamed")
+			c.Add(gate.Unjudged, strconv.Quote(name), "this invariant was removed or renamed")
 		}
 	}
 }
@@ -179,14 +137,7 @@ func (v Violation) includes(other Violation) bool {
 	if !v.sameInvariant(other) { // a repeated write breaks either rule, depending on what the response shows
 		return v.repeatsWrite() && other.repeatsWrite()
 	}
-	if !v.comparesWrites() {
-		return true
-	}
-
-	known := strings.Split(v.Measured, callSeparator)
-	return !slices.ContainsFunc(strings.Split(other.Measured, callSeparator), func(write string) bool {
-		return !slices.Contains(known, write)
-	})
+	return !slices.ContainsFunc(other.Writes, func(write string) bool { return !slices.Contains(v.Writes, write) })
 }
 
 // rulesOut reports whether the earlier sweep would have had a violation, if the system had been the same.

@@ -4,6 +4,7 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"os"
+	"slices"
 	"testing"
 	"time"
 
@@ -11,10 +12,11 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/explore/gate"
 )
 
 // compared sweeps a shop, and compares it with an earlier result that has been in a file.
-func compared(t *testing.T, earlier Result, s *shop, o Options) Comparison {
+func compared(t *testing.T, earlier Result, s *shop, o Options) gate.Comparison {
 	t.Helper()
 	text, err := json.Marshal(earlier)
 	require.NoError(t, err)
@@ -24,11 +26,11 @@ func compared(t *testing.T, earlier Result, s *shop, o Options) Comparison {
 }
 
 // changes are the kinds of changes by their subjects.
-type changes map[string]ChangeKind
+type changes map[string]gate.Kind
 
-func changesOf(c Comparison) changes {
+func changesOf(c gate.Comparison) changes {
 	all := changes{}
-	for _, change := range c.Changes {
+	for _, change := range slices.Concat(c.Changes, c.Failures()) {
 		all[change.Subject] = change.Kind
 	}
 	return all
@@ -54,32 +56,32 @@ func TestASweepIsComparedTryByTry(t *testing.T) {
 		"a fix returns the errors": {blind, plain, quick, quick, changes{}},
 		"a timeout is added":       {calling(1, "stock GET /count"), impatient, all, all, changes{}},
 		"a blind retry": {plain, blind, quick, quick, changes{
-			action + ": lose-response api → db INSERT notes": Worse,
+			action + ": lose-response api → db INSERT notes": gate.Worse,
 		}},
-		"a dead route": {plain, func(*process) error { return errBroken }, quick, quick, changes{action: Unjudged}},
+		"a dead route": {plain, func(*process) error { return errBroken }, quick, quick, changes{action: gate.Unjudged}},
 		"a new bug and less time": {committing, losing, quick, hurried, changes{
-			action + ": error api → db COMMIT": Worse,
+			action + ": error api → db COMMIT": gate.Worse,
 		}},
 		"an old bug and more tries": {losing, losing, onlyURL("lose-response"), quick, changes{
-			action + ": error api → db COMMIT": NewlyCovered,
+			action + ": error api → db COMMIT": gate.NewlyCovered,
 		}},
 		"a new try revises an old one": {
 			page(time.Minute), page(time.Minute), onlyURL("hold-response"), onlyURL("hold-response", "error"),
-			changes{action + ": hold-response api → stats GET /count": NewlyCovered},
+			changes{action + ": hold-response api → stats GET /count": gate.NewlyCovered},
 		},
 		"a new call has a bug": {plain, calling(1, "db INSERT notes", "mail POST /send?"), onlyURL("error"),
-			onlyURL("error"), changes{action + ": error api → mail POST /send": AtNewCall}},
+			onlyURL("error"), changes{action + ": error api → mail POST /send": gate.AtNewTarget}},
 		"a call is replaced": {plain, calling(1, "db INSERT memos"), quick, hurried, changes{
-			action + ": api → db INSERT notes": Unjudged, action + ": api → db INSERT memos": Uncompared,
+			action + ": api → db INSERT notes": gate.Unjudged, action + ": api → db INSERT memos": gate.Uncompared,
 		}},
 		"a fallback is gone": {calling(1, "redis GET page?"), calling(1, "redis GET page"), onlyURL("error"), quick,
-			changes{action + ": error api → redis GET page": Worse}},
+			changes{action + ": error api → redis GET page": gate.Worse}},
 		"a timeout is gone": {impatient, calling(1, "stock GET /count"), all, hurried, changes{
-			action + ": hang api → stock GET /count": Worse,
+			action + ": hang api → stock GET /count": gate.Worse,
 		}},
-		"fewer tries are selected": {plain, plain, quick, onlyURL("error"), changes{"1 try": Uncompared}},
+		"fewer tries are selected": {plain, plain, quick, onlyURL("error"), changes{"1 try": gate.Uncompared}},
 		"no try is shared": {plain, plain, onlyURL("pieces"), quick, changes{
-			"1 try": Uncompared, "the sweep": Unjudged,
+			"1 try": gate.Uncompared, "all faults": gate.Unjudged,
 		}},
 	} {
 		bubble(t, name, func(t *testing.T) {
@@ -102,7 +104,7 @@ func TestAComparisonFailsOnWhatCanNoLongerBeJudged(t *testing.T) {
 		s.refuses = "error"
 		s.set(heldForever, 1)
 		require.Equal(t, changes{
-			"POST /checkout: error api → db SELECT notes": Unjudged, `"no seat is held forever"`: Unjudged,
+			"POST /checkout: error api → db SELECT notes": gate.Unjudged, `"no seat is held forever"`: gate.Unjudged,
 		}, changesOf(compared(t, earlier, s, o)))
 	})
 }
@@ -135,12 +137,13 @@ func TestAComparisonKnowsWhichInvariantsWereChecked(t *testing.T) {
 		first, second Options
 		want          changes
 	}{
-		"a new bug, and the invariant is gone": {hidden, 1, 2, with, without, changes{gone: Unjudged}},
-		"a new bug, and another invariant":     {hidden, 1, 2, with, other, changes{gone: Unjudged}},
-		"a new bug, and the same invariant":    {hidden, 1, 2, with, with, changes{lost(hidden): Worse}},
-		"the same code, and a new invariant":   {hidden, 2, 2, without, with, changes{lost(hidden): NewlyCovered}},
-		"a known bug, and a new invariant":     {visible, 2, 2, without, with, changes{lost(visible): NewlyCovered}},
-		"a new bug that needs no invariant":    {visible, 1, 2, without, with, changes{lost(visible): Worse}},
+		"a new bug, and the invariant is gone": {hidden, 1, 2, with, without, changes{gone: gate.Unjudged}},
+		"a new bug, and another invariant":     {hidden, 1, 2, with, other, changes{gone: gate.Unjudged}},
+		"a new bug, and the same invariant":    {hidden, 1, 2, with, with, changes{lost(hidden): gate.Worse}},
+		"the same code, and a new invariant":   {hidden, 2, 2, without, with, changes{lost(hidden): gate.NewlyCovered}},
+		"a known bug, and a new invariant": {visible, 2, 2, without, with,
+			changes{lost(visible): gate.NewlyCovered}},
+		"a new bug that needs no invariant": {visible, 1, 2, without, with, changes{lost(visible): gate.Worse}},
 	} {
 		bubble(t, name, func(t *testing.T) {
 			earlier := sweepOf(t, charging(c.operation, c.before), c.first)
@@ -151,7 +154,7 @@ func TestAComparisonKnowsWhichInvariantsWereChecked(t *testing.T) {
 	bubble(t, "a new invariant does not hide a second write", func(t *testing.T) {
 		sure := newShop(calling(1, "payments POST /charge?"))
 		got := compared(t, sweepOf(t, sure, without), charging(visible, 2), with)
-		require.Equal(t, changes{lost(visible): Worse}, changesOf(got))
+		require.Equal(t, changes{lost(visible): gate.Worse}, changesOf(got))
 	})
 }
 
@@ -165,10 +168,10 @@ func TestAReleasedResultIsABaseline(t *testing.T) {
 		earlier := sweepOf(t, newShop(plain), o)
 		earlier.Rules = 0
 		earlier.Outcomes[0].Verdict = expect.Fails
-		earlier.Outcomes[0].Violations = []Violation{{NoDoubleWrite, "api → db INSERT notes"}}
+		earlier.Outcomes[0].Violations = []Violation{violationOf(NoDoubleWrite, "api → db INSERT notes")}
 
 		require.Empty(t, compared(t, earlier, newShop(plain), o).Changes)
-		require.Equal(t, changes{lost: Worse}, changesOf(compared(t, earlier, newShop(blind), o)))
+		require.Equal(t, changes{lost: gate.Worse}, changesOf(compared(t, earlier, newShop(blind), o)))
 	})
 	bubble(t, "it has no names, and has compared no writes because of an invariant", func(t *testing.T) {
 		earlier := sweepOf(t, newShop(blind), o)
@@ -180,7 +183,7 @@ func TestAReleasedResultIsABaseline(t *testing.T) {
 		same := o
 		same.Invariants = []format.Invariant{counted(heldForever)}
 
-		require.Equal(t, changes{lost: NewlyCovered}, changesOf(compared(t, earlier, newShop(blind), same)))
+		require.Equal(t, changes{lost: gate.NewlyCovered}, changesOf(compared(t, earlier, newShop(blind), same)))
 	})
 	bubble(t, "the first release with sweeps", func(t *testing.T) {
 		file, err := os.Open("../../../testdata/released/29a50606/sweep.json.gz")
@@ -193,10 +196,11 @@ func TestAReleasedResultIsABaseline(t *testing.T) {
 
 		c := compared(t, earlier, newShop(flawed), options(counted(chargedTwice), counted(heldForever)))
 		require.True(t, c.Passes(), "%+v", c.Changes)
-		require.Equal(t, len(earlier.Outcomes), c.Compared)
+		require.Len(t, c.Compared, len(earlier.Outcomes))
 
 		c = compared(t, earlier, newShop(flawed), options(counted(chargedTwice)))
-		require.Equal(t, Unjudged, changesOf(c)[`"no seat is held forever"`], "only its findings name its invariants")
+		require.Equal(t, gate.Unjudged, changesOf(c)[`"no seat is held forever"`],
+			"only its findings name its invariants")
 
 		for i := range earlier.Outcomes {
 			earlier.Outcomes[i].Verdict = expect.Holds
@@ -204,6 +208,6 @@ func TestAReleasedResultIsABaseline(t *testing.T) {
 		}
 		c = compared(t, earlier, newShop(flawed), options(counted(chargedTwice), counted(heldForever)))
 		require.Contains(t, changesOf(c), "POST /checkout: error api → redis EXPIRE")
-		require.Equal(t, Worse, changesOf(c)["POST /checkout: error api → redis EXPIRE"])
+		require.Equal(t, gate.Worse, changesOf(c)["POST /checkout: error api → redis EXPIRE"])
 	})
 }

@@ -103,7 +103,8 @@ func TestAWorkerWhoseLoopHasEndedLeavesTheActionBroken(t *testing.T) {
 		require.NotEqual(t, expect.Holds, replay(t, working(false), r.Findings[0]).Verdict)
 		require.Equal(t, expect.Holds, replay(t, working(true), r.Findings[0]).Verdict)
 		r = sweepOf(t, working(true), onlyURL("error"))
-		require.Equal(t, []Violation{{NoLostWrite, "worker → mail POST /send"}}, r.Outcomes[0].Violations)
+		const lost = "worker → mail POST /send"
+		require.Equal(t, []Violation{{NoLostWrite, lost, []string{lost}}}, r.Outcomes[0].Violations)
 	})
 }
 

@@ -24,9 +24,9 @@ type crash struct {
 
 func (c crash) violation() Violation {
 	if c.code == nil {
-		return Violation{noCrashOf + c.service, "an error"}
+		return violationOf(noCrashOf+c.service, "an error")
 	}
-	return Violation{noCrashOf + c.service, fmt.Sprintf("code %d", *c.code)}
+	return violationOf(noCrashOf+c.service, fmt.Sprintf("code %d", *c.code))
 }
 
 func violationsOf(crashes []crash) (all []Violation) {

@@ -22,6 +22,7 @@ type earlierSweep struct {
 func (r Result) alignedWith(now Result) earlierSweep {
 	r.Outcomes = slices.Clone(r.Outcomes)
 	for i, o := range r.Outcomes {
+		r.Outcomes[i] = o.migrated()
 		calls := now.recordingOf(o.Action).allCalls()
 		if at := slices.IndexFunc(calls, o.Call.isUnnamed); at >= 0 && !slices.ContainsFunc(calls, o.Call.is) {
 			r.Outcomes[i].Call = calls[at]

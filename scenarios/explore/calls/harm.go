@@ -48,7 +48,8 @@ func (e evidence) judgeWrites(v *verdict) {
 	add := func(rule string, calls []Call, what string) {
 		if len(calls) > 0 {
 			effect := fmt.Sprintf("%s, and this write is %s: %s", e.userStory(), what, wordsOf(calls))
-			v.note(flaw{Violation{rule, wordsOf(calls)}, effect}, e.excuseForWrites(rule, calls, d))
+			broken := Violation{Invariant: rule, Measured: wordsOf(calls), Writes: eachInWords(calls)}
+			v.note(flaw{broken, effect}, e.excuseForWrites(rule, calls, d))
 		}
 	}
 	add(NoLostWrite, d.missing, "missing")
@@ -146,7 +147,7 @@ func (e evidence) judgeEffect(v *verdict) {
 
 	call := e.try.Call
 	twice := func(effect string) flaw {
-		return flaw{Violation{DoneOnce, "2 times"}, call.From + " sends it again, and " + effect}
+		return flaw{violationOf(DoneOnce, "2 times"), call.From + " sends it again, and " + effect}
 	}
 	excuse := e.excuseFor(call)
 	shows := e.control.usual.CountedTwice(e.run.replies[0])

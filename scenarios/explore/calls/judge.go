@@ -94,7 +94,7 @@ func (s *sweeper) finish(ctx context.Context) {
 		next := s.awaitRecovery(ctx, last.Action, recovery{within: s.options.Recovery, started: r.started()})
 		s.noteStrays(slices.Concat(r.violations, violationsOf(r.crashes), violationsOf(next.crashes)))
 		if next.stuck() {
-			s.strays = append(s.strays, stray{Violation: Violation{WorksAgain, next.trouble}, seen: r.active})
+			s.strays = append(s.strays, stray{Violation: violationOf(WorksAgain, next.trouble), seen: r.active})
 		}
 		s.restore(ctx, evidence{try: last, next: next})
 	}
@@ -234,7 +234,7 @@ func (s *sweeper) repeat(ctx context.Context, t Try, flaws []flaw, quiet time.Du
 	}
 	others := slices.Concat(second.run.violations, violationsOf(second.run.crashes), violationsOf(second.next.crashes))
 	if second.next.stuck() {
-		others = append(others, Violation{WorksAgain, second.next.trouble})
+		others = append(others, violationOf(WorksAgain, second.next.trouble))
 	}
 	expected := func(v Violation) bool { return slices.ContainsFunc(first, v.sameInvariant) }
 	s.noteStrays(slices.DeleteFunc(others, expected))

@@ -232,14 +232,14 @@ func (s *sweeper) require(ctx context.Context, invariants []format.Invariant) er
 	}
 	for k, r := range readings {
 		if !r.Usable() {
-			s.result.Uncounted = append(s.result.Uncounted, Violation{invariants[k].Name, r.Measured})
+			s.result.Uncounted = append(s.result.Uncounted, violationOf(invariants[k].Name, r.Measured))
 			continue
 		}
 		s.invariants = append(s.invariants, invariants[k])
 		s.before = append(s.before, r)
 		s.slowest = append(s.slowest, 0)
 		if r.Excess > 0 {
-			s.result.BrokenBefore = append(s.result.BrokenBefore, Violation{invariants[k].Name, r.Measured})
+			s.result.BrokenBefore = append(s.result.BrokenBefore, violationOf(invariants[k].Name, r.Measured))
 		}
 	}
 	return nil

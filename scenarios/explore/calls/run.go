@@ -340,7 +340,7 @@ func (s *sweeper) compare(r *run, after []invariant.Reading) {
 		change := s.ledger.Compare(i.Name, s.before[k], after[k])
 		r.changes[i.Name] = change
 		if change == invariant.Worsened {
-			r.violations = append(r.violations, Violation{i.Name, after[k].Since(s.before[k])})
+			r.violations = append(r.violations, violationOf(i.Name, after[k].Since(s.before[k])))
 		} else if !change.Passes() {
 			r.unchecked = append(r.unchecked, i.Name)
 		}

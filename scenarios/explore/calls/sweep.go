@@ -168,6 +168,8 @@ type Outcome struct {
 	Retry *Response `json:"retry,omitempty"`
 	// Remarks are differences from the healthy system that can be a flaw, or intended.
 	Remarks []string `json:"remarks,omitempty"`
+	// UnusualWrites are the calls that change data only under the fault. A remark names them.
+	UnusualWrites []string `json:"unusual_writes,omitempty"`
 	// Seconds is how long the try took, with its repetitions and the repair of the lab.
 	Seconds float64 `json:"seconds"`
 
@@ -180,6 +182,12 @@ type Outcome struct {
 type Violation struct {
 	Invariant string `json:"invariant"`
 	Measured  string `json:"measured"`
+	// Writes are the calls that are missing or repeated, if the rule is about those.
+	Writes []string `json:"writes,omitempty"`
+}
+
+func violationOf(invariant, measured string) Violation {
+	return Violation{Invariant: invariant, Measured: measured}
 }
 
 // Untried is a try that was not made.

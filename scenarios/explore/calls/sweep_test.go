@@ -289,7 +289,7 @@ func TestAViolationThatDoesNotRepeatIsNeitherAFindingNorAPass(t *testing.T) {
 		}), o)
 		require.Empty(t, r.Findings)
 		require.Equal(t, []string{"lose-response api → db COMMIT"}, triesWith(r, expect.Unknown))
-		require.Equal(t, []Violation{{chargedTwice, "1"}}, r.Unexplained)
+		require.Equal(t, []Violation{violationOf(chargedTwice, "1")}, r.Unexplained)
 	})
 }
 

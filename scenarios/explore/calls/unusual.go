@@ -23,19 +23,14 @@ func (s *sweeper) noteUnusualWrites(timers map[signature]bool) {
 
 		calls := slices.DeleteFunc(o.evidence.unusualWrites(), func(c Call) bool { return timers[c.signature()] })
 		if len(calls) > 0 {
-			o.Remarks = append(o.Remarks, onlyUnderFault+wordsOf(calls))
+			o.UnusualWrites = eachInWords(calls)
+			o.Remarks = append(o.Remarks, o.unusualWriteRemark())
 		}
 	}
 }
 
-// unusualWriteRemark returns that remark, or "" if the try has none.
 func (o Outcome) unusualWriteRemark() string {
-	for _, remark := range o.Remarks {
-		if strings.HasPrefix(remark, onlyUnderFault) {
-			return remark
-		}
-	}
-	return ""
+	return onlyUnderFault + strings.Join(o.UnusualWrites, ", ")
 }
 
 // unusualWrites returns the writes of a try that have changed data, although those of healthy users do not. It leaves

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/explore/gate"
 )
 
 // syncing deletes the contacts that its partner does not list. It may take a failed listing for an empty one.
@@ -58,7 +59,7 @@ func TestAComparisonListsANewWriteUnderAFaultAndPasses(t *testing.T) {
 		checkedBefore, checksNow bool
 		want                     changes
 	}{
-		"it is new":   {true, false, changes{listing: NewWrite}},
+		"it is new":   {true, false, changes{listing: gate.Remarkable}},
 		"it is known": {false, false, changes{}},
 		"it is fixed": {false, true, changes{}},
 	} {
@@ -103,4 +104,16 @@ func TestTheWritesOfATimerAndOfAStartGetNoRemark(t *testing.T) {
 		require.True(t, seen["POST /token"] && seen["POST /register"], "%v", seen)
 		require.Empty(t, r.Notes())
 	})
+}
+
+func TestTheWritesOfAnOlderResultAreKnown(t *testing.T) {
+	writes := []string{"api → db INSERT notes", "api → db UPDATE plans"}
+	const words = "api → db INSERT notes, api → db UPDATE plans"
+	old := Outcome{Violations: []Violation{violationOf(NoLostWrite, words), violationOf(WorksAgain, "a, b")},
+		Remarks: []string{"another remark", "this write changes data only under the fault: " + words}}
+
+	o := Result{Outcomes: []Outcome{old}}.alignedWith(Result{}).Outcomes[0]
+	require.Equal(t, writes, o.UnusualWrites)
+	require.Equal(t, writes, o.Violations[0].Writes)
+	require.Empty(t, o.Violations[1].Writes)
 }

@@ -144,9 +144,9 @@ func (e evidence) lastingFlaws() []flaw {
 	case next.stuck():
 		const text = "%s does not work again: %s later, %s"
 		effect := fmt.Sprintf(text, e.try.Action.Name, numfmt.Duration(next.allowed), next.trouble)
-		return []flaw{{Violation{WorksAgain, next.trouble}, effect}}
+		return []flaw{{violationOf(WorksAgain, next.trouble), effect}}
 	case next.foreign:
-		return []flaw{{Violation{OwnData, "a later user"}, "a later user gets the data of another one"}}
+		return []flaw{{violationOf(OwnData, "a later user"), "a later user gets the data of another one"}}
 	}
 	return nil
 }
@@ -170,7 +170,7 @@ func (e evidence) crashFlaws() (flaws []flaw) {
 func (e evidence) responseFlaws(user Response) []flaw {
 	kind, d, fallback := e.try.kind, e.difference(), e.known.fallback
 	one := func(rule, format string, args ...any) []flaw {
-		return []flaw{{Violation{rule, user.Words()}, fmt.Sprintf(format, args...)}}
+		return []flaw{{violationOf(rule, user.Words()), fmt.Sprintf(format, args...)}}
 	}
 	took := numfmt.Seconds(user.Seconds)
 	timedOut := e.run.replies[0].TimedOut
@@ -289,7 +289,7 @@ func (e evidence) stormFlaws() []flaw {
 	}
 
 	effect := fmt.Sprintf("it is made %d times for each of them", attempts)
-	return []flaw{{Violation{FewRetries, strconv.Itoa(attempts)}, effect}}
+	return []flaw{{violationOf(FewRetries, strconv.Itoa(attempts)), effect}}
 }
 
 // accumulates reports whether the broken call happens once in the action, and cannot be repeated without an effect.

@@ -167,7 +167,7 @@ func TestAVerdictHasExactlyTheFlawsThatItsEvidenceShows(t *testing.T) {
 		},
 		FewRetries: {"nine attempts": tried("outage", readPosts, again(8, injected))},
 		chargedTwice: {"an invariant": tried("error", pay, func(e *evidence) {
-			e.run.violations = []Violation{{chargedTwice, "1"}}
+			e.run.violations = []Violation{violationOf(chargedTwice, "1")}
 		})},
 	} {
 		for name, e := range cases {

@@ -151,15 +151,14 @@ func (c Call) isPartOf(calls []Call) bool {
 	return slices.ContainsFunc(calls, func(call Call) bool { return c.countLike(call.statements()) > 0 })
 }
 
-const callSeparator = ", "
-
-func wordsOf(calls []Call) string {
-	var words []string
+func eachInWords(calls []Call) (names []string) {
 	for _, c := range calls {
-		words = append(words, c.Words())
+		names = append(names, c.Words())
 	}
-	return strings.Join(words, callSeparator)
+	return names
 }
+
+func wordsOf(calls []Call) string { return strings.Join(eachInWords(calls), ", ") }
 
 // comparesWrites reports whether a violation comes from this comparison.
 func (v Violation) comparesWrites() bool {

@@ -22,7 +22,7 @@ import (
 // Of returns the model of a lab according to its files: services, links, and the configurations of known components.
 // Times that the files do not contain are assumed, and marked as such.
 func Of(lab *labs.Lab) *Model {
-	m := &Model{Version: Version, Lab: lab.Slug, Services: map[string]Service{}}
+	m := &Model{Version: Version, Lab: lab.Slug, Variant: new(lab.Variant), Services: map[string]Service{}}
 	for _, name := range lab.Project.ServiceNames() {
 		config := lab.Project.Services[name]
 		kind := lab.Service(name).Kind

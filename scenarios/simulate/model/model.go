@@ -37,6 +37,9 @@ type Model struct {
 	Version int `json:"version" yaml:"version" jsonschema:"required,enum=1"`
 	// Lab is the lab that the model describes.
 	Lab string `json:"lab" yaml:"lab" jsonschema:"required"`
+	// Variant is the variant of the lab that the model describes, or "" for the lab without one. Other variants get the
+	// model's changes. Default: the first one that is simulated.
+	Variant *string `json:"variant,omitempty" yaml:"variant,omitempty"`
 	// Measured records when and where times were measured. It is "" if none were.
 	Measured string `json:"measured,omitempty" yaml:"measured,omitempty"`
 	// Services are the lab's services by name.

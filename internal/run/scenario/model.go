@@ -1,0 +1,103 @@
+package scenario
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/stoppable"
+	"github.com/ddsctl/ddsctl/lib/userfile"
+	"github.com/ddsctl/ddsctl/scenarios/library"
+	"github.com/ddsctl/ddsctl/scenarios/script"
+	"github.com/ddsctl/ddsctl/scenarios/simulate/model"
+)
+
+// EditedModel is a model from a user's file. It describes one variant of a lab, and its changes apply to all others.
+type EditedModel struct {
+	file string
+	// base is the model that ddsctl derives for the variant that edited describes.
+	edited, base *model.Model
+}
+
+// ReadModel reads a model of the lab that ref names. first is the variant of that lab which is simulated first.
+func ReadModel(
+	ctx context.Context, file string, source workspace.Source, ref string, first *labs.Lab,
+) (*EditedModel, error) {
+	m, err := stoppable.Call(ctx, func() (*model.Model, error) {
+		text, err := userfile.Read(file, userfile.Text)
+		if err != nil {
+			return nil, fmt.Errorf("read the model: %w", err)
+		}
+		return model.Decode(file, text)
+	})
+	if err != nil {
+		return nil, err
+	}
+	if m.Lab != first.Slug {
+		return nil, hint.Wrap(fmt.Errorf("%s is a model of the lab %s, not of %s", file, m.Lab, first.Slug),
+			"choose another model with --model")
+	}
+
+	described := first
+	if m.Variant != nil && *m.Variant != first.Variant {
+		source.Variant = *m.Variant
+		if described, err = source.Open(ctx, ref); err != nil {
+			return nil, fmt.Errorf("%s: %w", file, err)
+		}
+	}
+	return &EditedModel{file: file, edited: m, base: model.Of(described)}, nil
+}
+
+// For returns the model of a variant with the user's changes, and warns of those that conflict with the variant. If e
+// is nil, there are no changes.
+func (e *EditedModel) For(con *console.Console, lab *labs.Lab) (*model.Model, error) {
+	if e == nil {
+		return model.Of(lab), nil
+	}
+
+	design := "the lab without a variant"
+	if lab.Variant != "" {
+		design = "the variant " + lab.Variant
+	}
+	m, notes := e.edited.ApplyTo(model.Of(lab), e.base)
+	for _, note := range notes {
+		con.Warn(fmt.Sprintf("with %s, %s %s", e.file, design, note))
+	}
+	if err := m.Validate(); err != nil {
+		return nil, hint.Wrap(fmt.Errorf("the changes in %s do not fit %s: %w", e.file, design, err),
+			"keep the services that it calls in the model, or simulate a copy of the scenario without this design")
+	}
+	return m, nil
+}
+
+// modelFile returns the default path of a scenario's model.
+func modelFile(found library.Found) string {
+	if found.File == "" {
+		return found.Name + model.Ending
+	}
+	return strings.TrimSuffix(found.File, filepath.Ext(found.File)) + model.Ending
+}
+
+// readModel reads the model in a file, or else the scenario's default one. It returns nil if there is neither.
+func (r *scenarioRuns) readModel(ctx context.Context, file string, first *labs.Lab) (*EditedModel, error) {
+	if file == "" {
+		file = modelFile(r.found)
+		if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) {
+			return nil, nil
+		}
+	}
+
+	edited, err := ReadModel(ctx, file, r.source(script.Compare{}), r.found.Lab(), first)
+	if err == nil {
+		r.ws.Say("using the model %s", file)
+	}
+	return edited, err
+}
