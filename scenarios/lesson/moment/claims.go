@@ -48,25 +48,25 @@ func (d *Demonstration) card(v Verdict, found *Found, seen []telemetry.Snapshot)
 	first := slices.IndexFunc(d.Claims, func(c format.Claim) bool { return c.Label != "" })
 	if first >= 0 && found != nil && found.Unhealthy == nil {
 		if e, err := expect.Compile(d.Claims[first].Expect); err == nil {
-			addResult(c, card.Baseline, d.Baseline, e.Judge(found.calm(seen)))
+			addResult(c, card.Baseline, d.Baseline, d.Claims[first].Expect, e.Judge(found.calm(seen)))
 		}
 	}
 	for i, claim := range d.Claims {
-		addResult(c, card.Claimed, claim.Label, v.Claims[i])
+		addResult(c, card.Claimed, claim.Label, claim.Expect, v.Claims[i])
 	}
 	return c
 }
 
 // addResult adds the bar for a result that has a label and a value.
-func addResult(c *card.Card, kind card.Kind, label string, r expect.Result) {
+func addResult(c *card.Card, kind card.Kind, label, expectation string, r expect.Result) {
 	if label == "" || r.Value == nil {
 		return
 	}
 
 	bar := card.Bar{Kind: kind, Label: label, Value: *r.Value, Text: check.Rounded(r)}
-	if digits, isShare := strings.CutSuffix(bar.Text, "%"); isShare {
+	if e, err := expect.Compile(expectation); err == nil && e.Dimension() == expect.Ratio {
 		c.Unit = "%"
-		bar.Value, bar.Text = 100*bar.Value, digits+" %"
+		bar.Value, bar.Text = 100*bar.Value, strings.TrimSuffix(bar.Text, "%")+" %"
 	}
 	c.Bars = append(c.Bars, bar)
 }
