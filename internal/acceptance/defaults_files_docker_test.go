@@ -35,8 +35,12 @@ func TestACommandThatRunsTwiceOnAProjectLosesNoFile(t *testing.T) {
 		}
 		t.Run(c.name(), func(t *testing.T) {
 			if c.command == "tap" {
-				p.start()
-				p.run("traffic", "start", "--lab", p.name, "http://web:8000/orders", "--name", "readers", "--rate", "10")
+				for _, line := range []string{
+					"lab up .", "traffic start --lab NAME --target http://web:8000/orders --name readers --rate 10",
+				} {
+					said, code := run(t, line)
+					require.Zero(t, code, said)
+				}
 			}
 			c.runTwice(t, run)
 		})
@@ -65,12 +69,15 @@ func TestTwoExperimentsWhoseSidesDoNotStartKeepAllLogs(t *testing.T) {
 		logs[named[0][1]], logs[named[1][1]] = "fails at once", "fails later"
 	}
 
-	// Neither age nor --fix costs a record.
 	then := time.Now().AddDate(-1, 0, 0)
 	require.NoError(t, filepath.WalkDir(state, func(path string, _ fs.DirEntry, _ error) error {
 		return os.Chtimes(path, then, then)
 	}))
-	p.run("doctor", "--fix", "--yes", "--no-wire", p.name)
+	leftovers, _ := p.run("doctor", "--fix", "--dry-run", "--no-wire", "-o", "json")
+	assert.NotContains(t, leftovers, state, "an old record is no leftover")
+	old, _ := p.run("doctor", "--prune", "--dry-run", "-o", "json")
+	assert.Contains(t, old, "pause-web")
+	assert.NotContains(t, old, "kill-web", "it is the latest")
 
 	require.Len(t, logs, 4)
 	for file, want := range logs {

@@ -44,7 +44,8 @@ func storedFiles(ctx context.Context) []doctor.Result {
 	}
 
 	if old := oldOf(records); len(old) > 0 {
-		offer := line("old records", fmt.Sprintf("%d older than %d days, %s", len(old), stored.OldAfterDays, sizeOf(old)))
+		text := fmt.Sprintf("%d older than %d days, %s", len(old), stored.OldAfterDays, sizeOf(old))
+		offer := line("old records", text)
 		offer.Next = "`ddsctl doctor --prune` lists them, and asks before it removes them"
 		results = append(results, offer)
 	}
@@ -132,7 +133,7 @@ func doctorPrune(ctx context.Context, con *console.Console, o fixOptions) error 
 		err = errors.Join(err, os.RemoveAll(r.Path))
 	}
 	if err != nil {
-		return hint.Wrap(fmt.Errorf("remove old records: %w", err), "check the owner and the permissions of these files")
+		return hint.Wrap(fmt.Errorf("remove old records: %w", err), "check their owner and their permissions")
 	}
 	con.Say("removed %s", total)
 	return nil
