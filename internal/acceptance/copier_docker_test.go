@@ -110,7 +110,8 @@ func TestAnOrdinaryUsersExperimentStartsWithTheDatabaseInAMountedFolder(t *testi
 	k := newDataKeeper(t, "db-folder", "database", "ddsctl/mariadb", "ddsctl/python")
 	data := filepath.Join(k.dir, "data")
 	require.NoError(t, os.Mkdir(data, 0o700))
-	dockerOutput(t, "run", "--rm", "--user=0", "--entrypoint=chown", "--volume="+data+":/d", "ddsctl/mariadb", "mysql:", "/d")
+	dockerOutput(t, "run", "--rm", "--user=0", "--entrypoint=chown", "--volume="+data+":/data", "ddsctl/mariadb",
+		"mysql:", "/data")
 	k.env = append(k.env, "CHECK=CREATE TABLE IF NOT EXISTS orders (id INT)")
 	k.run("lab", "up", k.dir)
 	k.run("lab", "down", k.name)
@@ -148,7 +149,7 @@ func TestACopyOfAFolderOrAVolumeKeepsItsFilesAsTheyAre(t *testing.T) {
 	_, said := k.run(k.scenario()...)
 	t.Log(said)
 
-	for _, original := range []string{k.dir + "/mine", k.dir + "/theirs", "volume " + k.name + "_volume"} {
+	for _, original := range []string{"./mine", "./theirs", "volume " + k.name + "_volume"} {
 		require.Regexp(t, "copy of "+original+" +20 MB", said)
 	}
 	require.Equal(t, 3, strings.Count(said, "note: the copy lacks sockets"))

@@ -2,7 +2,6 @@ package workspace
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/compose-spec/compose-go/v2/types"
 
@@ -13,7 +12,9 @@ import (
 
 // copyMounts gives a private copy the mounted files of its original. For any other project, it does nothing.
 func (ws *Workspace) copyMounts(ctx context.Context, copier *copies.Copier, project *types.Project) error {
-	return ws.withCopying(copier, func(show func(copies.Progress)) error { return copier.CopyMounts(ctx, project, show) })
+	return ws.withCopying(copier, func(show func(copies.Progress)) error {
+		return copier.CopyMounts(ctx, project, show)
+	})
 }
 
 // CompleteCopy finishes a copy of a file or a folder that the user has made in the workspace's sandbox. It adds the
@@ -34,7 +35,7 @@ func (ws *Workspace) withCopying(copier *copies.Copier, work func(show func(copi
 	var shown []string
 	show := showCopying(progress)
 	err := work(func(p copies.Progress) {
-		if p.Stage <= copies.Measured {
+		if p.Stage < copies.Copying {
 			shown = append(shown, p.Original)
 		}
 		show(p)
@@ -61,7 +62,7 @@ func showCopying(progress *output.Progress) func(copies.Progress) {
 		case p.Stage == copies.Measuring:
 			progress.Update(label, label, output.Working, "measuring")
 		case p.Stage != copies.Copied:
-			progress.Update(label, label, output.Working, fmt.Sprintf("%s of %s", numfmt.Bytes(float64(p.Bytes)), total))
+			progress.Update(label, label, output.Working, numfmt.Bytes(float64(p.Bytes))+" of "+total)
 		case p.IsLarge():
 			progress.Update(label, label, output.Done, total)
 		default:

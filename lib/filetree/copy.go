@@ -36,7 +36,7 @@ type Flaw string
 // The flaws of a copy.
 const (
 	Unreadable    Flaw = "unreadable"     // the file may not be read, and is missing
-	Special       Flaw = "special"        // the file is a socket, a device or a pipe that cannot be made, and is missing
+	Special       Flaw = "special"        // the file is missing, because it is a socket, a device or the like
 	LostOwner     Flaw = "lost owner"     // the copy has another user or group
 	LostAttribute Flaw = "lost attribute" // the copy lacks an extended attribute
 	Changed       Flaw = "changed"        // the file has changed while the tree was being copied

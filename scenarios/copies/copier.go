@@ -8,6 +8,7 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/compose-spec/compose-go/v2/types"
@@ -66,6 +67,7 @@ func (c *Copier) CopyMounts(ctx context.Context, project *types.Project, show fu
 	}
 
 	mounts := c.box.Uncopied(project)
+	show = fromFolder(project.WorkingDir, show)
 	sizes, err := c.measure(ctx, mounts, show)
 	if err != nil {
 		return err
@@ -77,10 +79,20 @@ func (c *Copier) CopyMounts(ctx context.Context, project *types.Project, show fu
 			err = c.box.MarkCopied(m)
 		}
 		if err != nil {
-			return c.mountError(m, err)
+			return c.mountError(m.Original, err)
 		}
 	}
 	return nil
+}
+
+// fromFolder returns a function that writes the paths in a project's folder as its Compose file does.
+func fromFolder(folder string, show func(Progress)) func(Progress) {
+	return func(p Progress) {
+		if inside, ok := sandbox.Inside(folder, p.Original); ok && folder != "" {
+			p.Original = "./" + strings.TrimPrefix(path.Join("/", inside), "/")
+		}
+		show(p)
+	}
 }
 
 func jobFor(m sandbox.Mounted) job {
@@ -99,7 +111,7 @@ func (c *Copier) measure(ctx context.Context, mounts []sandbox.Mounted, show fun
 		show(Progress{Original: m.Original, Stage: Measuring})
 		size, err := filetree.Measure(ctx, m.Original, jobFor(m).options())
 		if err != nil {
-			return nil, c.mountError(m, err)
+			return nil, c.mountError(m.Original, err)
 		}
 
 		sizes[i], total = size, total+size.Bytes
@@ -109,13 +121,14 @@ func (c *Copier) measure(ctx context.Context, mounts []sandbox.Mounted, show fun
 	}
 
 	if err := filetree.CheckRoom(c.box.Path(), total); err != nil {
-		return nil, c.mountError(mounts[largest], err)
+		return nil, c.mountError(mounts[largest].Original, err)
 	}
 	return sizes, nil
 }
 
-func (c *Copier) mountError(m sandbox.Mounted, err error) error {
-	return sandbox.AdviseOnRoom(fmt.Errorf("copy the mounted %s to %s: %w", m.Original, filepath.Dir(c.box.Path()), err))
+func (c *Copier) mountError(original string, err error) error {
+	err = fmt.Errorf("copy the mounted %s to %s: %w", original, filepath.Dir(c.box.Path()), err)
+	return sandbox.AdviseOnRoom(err)
 }
 
 // Complete finishes a copy of a file or a folder that the user has made in the sandbox. It adds the files that the user
@@ -128,7 +141,7 @@ func (c *Copier) Complete(ctx context.Context, original, copied string, show fun
 	}
 
 	if err != nil {
-		return c.mountError(sandbox.Mounted{Original: original}, err)
+		return c.mountError(original, err)
 	}
 	return nil
 }

@@ -146,8 +146,8 @@ func removeSandbox(ctx context.Context, e Engine, box sandbox.Sandbox) error {
 func removeFolder(ctx context.Context, e Engine, box sandbox.Sandbox, dir string) error {
 	err := os.RemoveAll(dir)
 	if errors.Is(err, fs.ErrPermission) {
-		folder := engine.Mount{Kind: engine.MountBind, Source: dir, Target: toPath}
-		if _, err = runAsRoot(ctx, e, box, []engine.Mount{folder}, job{Action: emptyAction, To: toPath}, nil); err == nil {
+		mounts := []engine.Mount{{Kind: engine.MountBind, Source: dir, Target: toPath}}
+		if _, err = runAsRoot(ctx, e, box, mounts, job{Action: emptyAction, To: toPath}, nil); err == nil {
 			err = os.RemoveAll(dir)
 		}
 	}
