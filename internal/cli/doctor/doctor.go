@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/workspace/preflight"
+	"github.com/ddsctl/ddsctl/lib/filetree"
 	"github.com/ddsctl/ddsctl/runtime/doctor"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/launch"
@@ -230,7 +231,7 @@ func wireOffers(ctx context.Context, ws *workspace.Workspace) (wire.Capabilities
 }
 
 func doctorHost() doctor.Host {
-	return doctor.Host{LookPath: exec.LookPath, FreeBytes: freeBytes, TempDir: os.TempDir()}
+	return doctor.Host{LookPath: exec.LookPath, FreeBytes: filetree.FreeBytes, TempDir: os.TempDir()}
 }
 
 // ownFolders checks the folders in which ddsctl keeps the user's work.
