@@ -17,7 +17,8 @@ func Wire(offers wire.Capabilities, err error) []Result {
 		err = hint.Wrap(errors.New(diagnosis.Rootless), diagnosis.RootlessAdvice)
 	}
 	if err != nil {
-		return []Result{{"links", Warning, fmt.Sprintf("labs run without link faults and link figures: %v", err), NextStep(err)}}
+		text := fmt.Sprintf("labs run without link faults and link figures: %v", err)
+		return []Result{{"links", Warning, text, NextStep(err)}}
 	}
 	const (
 		tables  = "use an engine whose kernel has nftables (Linux 5.12 or later, CONFIG_NF_TABLES)"

@@ -163,7 +163,8 @@ func damageChanges(before, after Outcome) []Change {
 	for _, node := range slices.Sorted(maps.Keys(nodes)) {
 		was, earlier := before.harm(cmp.Or(other[node], node))
 		if now, rank := after.harm(node); rank != earlier {
-			changes = append(changes, Change{Trial: after.Trial, About: node, Was: was, Now: now, Worse: rank > earlier})
+			changes = append(changes,
+				Change{Trial: after.Trial, About: node, Was: was, Now: now, Worse: rank > earlier})
 		}
 	}
 	return changes

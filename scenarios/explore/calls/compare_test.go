@@ -58,7 +58,8 @@ func TestASweepIsComparedTryByTry(t *testing.T) {
 		"a blind retry": {plain, blind, quick, quick, changes{
 			action + ": lose-response api → db INSERT notes": gate.Worse,
 		}},
-		"a dead route": {plain, func(*process) error { return errBroken }, quick, quick, changes{action: gate.Unjudged}},
+		"a dead route": {plain, func(*process) error { return errBroken }, quick, quick,
+			changes{action: gate.Unjudged}},
 		"a new bug and less time": {committing, losing, quick, hurried, changes{
 			action + ": error api → db COMMIT": gate.Worse,
 		}},

@@ -60,5 +60,6 @@ func (e evidence) cacheFlaws(user Response) []flaw {
 	}
 
 	const text = "the failure is cached: the user gets %s, and still does %s later"
-	return []flaw{{violationOf(NotCached, user.gist()), fmt.Sprintf(text, user.gist(), numfmt.Duration(e.next.allowed))}}
+	effect := fmt.Sprintf(text, user.gist(), numfmt.Duration(e.next.allowed))
+	return []flaw{{violationOf(NotCached, user.gist()), effect}}
 }
