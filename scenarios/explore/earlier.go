@@ -95,13 +95,13 @@ func (r Result) lacks(t Trial) bool {
 }
 
 // needsRepetition reports whether a fault of the earlier result has done no harm, but could not be judged completely.
-// That fails a comparison, and a busy moment can be the cause.
+// That fails a comparison, and a busy moment can be the cause. After an error, the lab may be unfit for another try.
 func (o Outcome) needsRepetition() bool {
 	isUnknown := func(e Effect) bool { return e.Level == Unknown }
-	if !o.required || o.harmful() {
+	if !o.required || o.harmful() || o.Error != "" {
 		return false
 	}
-	return o.Error != "" || len(o.Unchecked) > 0 || slices.ContainsFunc(o.Effects, isUnknown)
+	return len(o.Unchecked) > 0 || slices.ContainsFunc(o.Effects, isUnknown)
 }
 
 // deselects reports whether the user has left out the fault of an earlier trial.

@@ -2,7 +2,6 @@ package explore
 
 import (
 	"context"
-	"errors"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -60,28 +59,28 @@ func TestTheEarlierTargetsAreTriedIfTheLoadGroupsThemDifferently(t *testing.T) {
 	require.Equal(t, 3, fit)
 }
 
-// unreliable is a shop in which the first faults cannot be injected.
+// unreliable is a shop in which the first faults do not happen.
 type unreliable struct {
 	*shop
-	refusals int
+	misses int
 }
 
 func (u *unreliable) Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, error) {
-	u.refusals--
-	if u.refusals >= 0 {
-		return nil, errors.New("the engine is busy")
+	u.misses--
+	if u.misses >= 0 {
+		return nil, nil
 	}
 	return u.shop.Inject(ctx, spec)
 }
 
 func TestAnEarlierFaultThatCannotBeJudgedIsTriedOnceMore(t *testing.T) {
 	earlier := explored(t, newShop(), Selection{Only: []string{"kill proxy"}}, Options{})
-	for refusals, passes := range map[int]bool{1: true, 2: false} {
+	for misses, passes := range map[int]bool{1: true, 2: false} {
 		synctest.Test(t, func(t *testing.T) {
 			trials := []Trial{earlier.Outcomes[0].Trial}
-			r, err := Run(t.Context(), &unreliable{newShop(), refusals}, trials, Options{Earlier: earlier})
+			r, err := Run(t.Context(), &unreliable{newShop(), misses}, trials, Options{Earlier: earlier})
 			require.NoError(t, err)
-			require.Equal(t, passes, r.Since(earlier).Gate.Passes(), refusals)
+			require.Equal(t, passes, r.Since(earlier).Gate.Passes(), misses)
 		})
 	}
 }
