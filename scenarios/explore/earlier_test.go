@@ -59,7 +59,7 @@ func TestTheEarlierTargetsAreTriedIfTheLoadGroupsThemDifferently(t *testing.T) {
 	require.Equal(t, 3, fit)
 }
 
-// unreliable is a shop in which the first faults do not happen.
+// unreliable is a shop in which the first faults have no effect, and cannot be verified.
 type unreliable struct {
 	*shop
 	misses int
@@ -67,10 +67,15 @@ type unreliable struct {
 
 func (u *unreliable) Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, error) {
 	u.misses--
-	if u.misses >= 0 {
-		return nil, nil
+	if u.misses < 0 {
+		return u.shop.Inject(ctx, spec)
 	}
-	return u.shop.Inject(ctx, spec)
+
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	f := telemetry.Fault{ID: "missed", Kind: "cpu", Target: "nobody", Verified: "unknown"}
+	u.active[f.ID] = f
+	return []telemetry.Fault{f}, nil
 }
 
 func TestAnEarlierFaultThatCannotBeJudgedIsTriedOnceMore(t *testing.T) {
