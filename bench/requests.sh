@@ -27,6 +27,7 @@ echo 'services: {web: {image: ddsctl/node, command: [node, web]}}' >"$work/lab/c
 cat >"$work/lab/lab.yaml" <<'LAB'
 version: 1
 title: A busy link
+disposable: true
 services: {web: {kind: web}}
 workloads: [{name: first, target: "http://web:8080/", arrival: {rate: 1}}]
 LAB

@@ -93,7 +93,7 @@ func (l *Lab) Plain() bool { return l.Format == nil }
 // Spec returns the specification for runtime/lifecycle. The caller must add the IDs of the images.
 func (l *Lab) Spec() plan.Spec {
 	spec := plan.Spec{Lab: l.Slug, Source: l.Source, Project: l.Project, Contents: maps.Clone(l.Contents)}
-	if l.teaches() {
+	if l.Disposable() {
 		spec.Project = ForTeaching(l.Project)
 	}
 	if l.Format != nil {
@@ -104,22 +104,6 @@ func (l *Lab) Spec() plan.Spec {
 		})
 	}
 	return spec
-}
-
-// teaches reports whether lab.yaml declares a lab disposable, by that key or by exercises of any kind, or whether the
-// lab is from the catalogue or a class. Otherwise it is a user's own project, which must behave as it does with
-// Compose. Nothing else decides this: other packages read the result through runtime/userdata.
-func (l *Lab) teaches() bool {
-	f := l.Format
-	switch {
-	case f == nil:
-		return false
-	case f.Disposable != nil:
-		return *f.Disposable
-	}
-
-	hasExercises := len(f.Exercises) > 0 || f.Implement != nil || f.Design != nil
-	return hasExercises || l.Source == SourceCatalogue || l.ClassVersion() != ""
 }
 
 // File returns the contents of a file in the lab's folder. It refuses lab.yaml, which contains the hints of the

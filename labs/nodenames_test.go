@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/extension"
 	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
@@ -32,12 +33,13 @@ func TestAProjectKeepsItsDNSItsLogsAndItsDataUnlessLabYAMLSaysOtherwise(t *testi
 		keys             string
 		inClass, teaches bool
 	}{
-		"only a guide":       {},
-		"workloads":          {keys: "workloads: [{target: 'http://web/', arrival: {rate: 5}}]"},
-		"the key":            {keys: "disposable: true", teaches: true},
-		"exercises":          {keys: exercises, teaches: true},
-		"exercises, but not": {keys: exercises + "disposable: false"},
-		"from a class":       {inClass: true, teaches: true},
+		"only a guide":     {},
+		"workloads":        {keys: "workloads: [{target: 'http://web/', arrival: {rate: 5}}]"},
+		"the key":          {keys: "disposable: true", teaches: true},
+		"exercises":        {keys: exercises},
+		"a learner's copy": {keys: exercises + "copy_of: sharded-redis", teaches: true},
+		"a copy, but not":  {keys: "copy_of: sharded-redis\ndisposable: false"},
+		"from a class":     {inClass: true, teaches: true},
 	} {
 		dir := t.TempDir()
 		for file, text := range map[string]string{
@@ -57,6 +59,25 @@ func TestAProjectKeepsItsDNSItsLogsAndItsDataUnlessLabYAMLSaysOtherwise(t *testi
 		require.Equal(t, test.teaches, len(extension.PrivateNames(web)) > 0, name)
 		require.Equal(t, test.teaches, extension.Has(web, extension.RotateLogs), name)
 		require.Equal(t, test.teaches, userdata.DisposableProject(lab.Spec().Project), name)
+	}
+}
+
+func TestOnlyTheExercisesOfTheCataloguesLabMakeItsNamesakeACopy(t *testing.T) {
+	for _, slug := range []string{"alerting", "implement-etcd-locks", "design-shop"} {
+		dir := filepath.Join(t.TempDir(), "mine")
+		_, err := labs.Init(t.Context(), slug, dir)
+		require.NoError(t, err)
+		lab, err := labs.Open(t.Context(), dir, labs.Options{})
+		require.NoError(t, err)
+		require.True(t, lab.Disposable(), slug)
+		if slug == "alerting" {
+			lab.Slug = "renamed"
+			require.True(t, lab.Disposable())
+		}
+
+		lab.Format.Implement, lab.Format.Design = nil, nil
+		lab.Format.Exercises = []format.Exercise{{ID: "on-call-drill"}}
+		require.False(t, lab.Disposable(), slug)
 	}
 }
 

@@ -53,6 +53,7 @@ services:
 links:
   - {from: client, to: web, port: 8080}
   - {from: web, to: db, port: 8080}
+disposable: true
 workloads:
   - {name: visitors, target: "http://web:8080/", arrival: {rate: 20}, timeout: 2s}
 `,

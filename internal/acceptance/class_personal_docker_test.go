@@ -22,6 +22,7 @@ var outageLab = map[string]string{
 	"answers.yaml": "lost:\n  explanation: All 10.\n  personal: All {{rate}}.\n",
 	"lab.yaml": `version: 1
 title: An outage
+disposable: true
 answers: answers.yaml
 workloads:
   - {name: users, target: "http://web:8080/", arrival: {rate: 10}, timeout: 200ms}

@@ -154,6 +154,7 @@ services:
       - http: {port: 8080, path: /readyz}
 links:
   - {from: client, to: web, port: 8080}
+disposable: true
 workloads:
   - name: visitors
     target: http://web:8080/

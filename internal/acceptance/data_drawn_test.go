@@ -249,7 +249,6 @@ experiments:
 
 // drawnExercises are those that labCommands name.
 const drawnExercises = `
-disposable: false
 exercises:
   - id: failing
     title: Failing requests

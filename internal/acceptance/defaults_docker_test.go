@@ -31,11 +31,11 @@ const (
 	testsProject
 	// testsUntilInterrupted is like testsProject, but waits for the user.
 	testsUntilInterrupted
-	// startsProject starts the project itself, which may then call its provider. Its workload only reads.
+	// startsProject starts the project itself, which may then call its provider. Its workload must not start.
 	startsProject
 	// resumesProject is like startsProject, but may refuse a project that is down.
 	resumesProject
-	// showsProject may start the project itself, and waits for the user. Its workload only reads.
+	// showsProject may start the project itself, and waits for the user. Its workload must not start.
 	showsProject
 	// removesRunningProject gets a project that was just started.
 	removesRunningProject
@@ -120,6 +120,10 @@ func TestDefaultsHarmNoDataNoImageAndNobodyOutside(t *testing.T) {
 		return
 	}
 
+	if rerunsAsOrdinaryUser(t, "testdata/defaults") {
+		return
+	}
+
 	for _, idle := range []idleState{projectDown, projectStopped, projectExternal} {
 		t.Run(string(idle), func(t *testing.T) {
 			t.Parallel()
@@ -133,6 +137,7 @@ func TestDefaultsHarmNoDataNoImageAndNobodyOutside(t *testing.T) {
 
 			if idle == projectExternal { // it has the fewest cases
 				p.subtest("missing-data-is-noticed", p.checkWithoutData)
+				p.subtest("a-write-is-noticed", p.checkWithTraffic)
 			}
 		})
 	}
@@ -202,7 +207,7 @@ func (p *valuedProject) check(c defaultsCase, mode outputMode) {
 		return
 	}
 
-	p.writeFiles(readOrders)
+	p.writeFiles(addOrder)
 	p.makeIdle()
 	if p.imageID() == want.Image { // makeIdle may have run `lab up`, which has its own case
 		p.want = want
@@ -224,15 +229,23 @@ func (p *valuedProject) checkWithoutData() {
 	}
 }
 
+// checkWithTraffic shows that every case would fail if the project's workload started.
+func (p *valuedProject) checkWithTraffic() {
+	want := p.want
+	p.want = valuables{}
+	p.start()
+
+	_, said := p.run("traffic", "start", p.name)
+	assert.Contains(p.t, said, "users: 10 requests per second to http://web:8000: POST /orders")
+	require.Eventually(p.t, func() bool { return p.gotARequest(time.Time{}) }, time.Minute, 500*time.Millisecond)
+	assert.NotEqual(p.t, want, p.valuables())
+}
+
 func (e projectEffect) request() string {
-	switch e {
-	case testsStoredData:
+	if e == testsStoredData {
 		return addToStoredOrders
-	case testsProject, testsUntilInterrupted:
-		return addOrder
-	default:
-		return readOrders
 	}
+	return addOrder
 }
 
 func (p *valuedProject) commandOf(c defaultsCase) *exec.Cmd {
@@ -264,6 +277,8 @@ func (p *valuedProject) checkEffect(effect projectEffect, code int) {
 		assert.ElementsMatch(t, p.stored, p.note(), "the project must have its volumes again")
 		assert.Eventually(t, func() bool { return p.mails.Load() > 0 }, time.Minute, 50*time.Millisecond,
 			"the project itself must reach its provider")
+		traffic, _ := p.run("traffic", "show", p.name)
+		assert.Regexp(t, `users +idle`, traffic, "the workload must be declared, and not running")
 		return
 	case effect == removesRunningProject:
 		assert.Zero(t, code, "exit code")

@@ -27,7 +27,6 @@ const projectPassword = "plumTiger4471"
 
 // The requests of the project's workloads. testdata/defaults/app/db.py explains the paths.
 const (
-	readOrders        = "method: GET, path: /orders"
 	addOrder          = "method: POST, path: /orders, body: test"
 	addToStoredOrders = "method: POST, path: /orders/stored/edited, body: test"
 )
@@ -138,7 +137,7 @@ func (p *valuedProject) createAfresh() {
 	for _, folder := range []string{p.folder, p.home} {
 		require.NoError(p.t, os.RemoveAll(folder))
 	}
-	p.writeFiles(readOrders)
+	p.writeFiles(addOrder)
 	p.write(map[string]string{"image/version": "built for NAME", "mounted/orders": ""})
 	p.commitFiles()
 	image := p.buildImage()
@@ -228,7 +227,7 @@ func (p *valuedProject) isRunning() bool {
 
 // gotARequest reports whether the database of the project, or of a copy, has logged a request since a time.
 func (p *valuedProject) gotARequest(since time.Time) bool {
-	running := dockerOutput(p.t, "ps", "--quiet", "--filter", "label=example.project="+p.name)
+	running := dockerOutput(p.t, "ps", "--quiet", "--filter", "name="+p.name)
 	return slices.ContainsFunc(strings.Fields(running), func(id string) bool {
 		logs := exec.CommandContext(p.t.Context(), "docker", "logs", "--since", since.Format(time.RFC3339Nano), id)
 		log, _ := logs.Output() // the container may be gone

@@ -125,11 +125,18 @@ func TestCallsOfATicketShopShowItsFiveFlaws(t *testing.T) {
 	}
 }
 
+// start starts or updates the project with its workloads.
+func (s sweptProject) start(t *testing.T) {
+	t.Helper()
+	s.run(t, "lab", "up", s.folder)
+	s.run(t, "traffic", "start", s.project)
+}
+
 // requireFailures requires that a scenario fails ten times out of ten, and only in its check after the fault.
 func (s sweptProject) requireFailures(t *testing.T, file string) {
 	t.Helper()
 	t.Cleanup(func() { s.run(t, "lab", "down", s.project, "-v") })
-	s.run(t, "lab", "up", s.folder)
+	s.start(t)
 	for n := 1; n <= 10; n++ {
 		run := s.play(t, file)
 		require.Equal(t, expect.Fails, run.Verdict, "run %d: %+v", n, run.Steps)

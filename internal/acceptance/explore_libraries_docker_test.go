@@ -20,7 +20,7 @@ func runningWithLibraries(t *testing.T, name string, commands ...string) sweptPr
 	s := newSweptProject(t, "calls/"+name, name)
 	s.fetchLibraries(t, commands...)
 	t.Cleanup(func() { s.run(t, "lab", "down", s.project, "-v") })
-	s.run(t, "lab", "up", s.folder)
+	s.start(t)
 	return s
 }
 

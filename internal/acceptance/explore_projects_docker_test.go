@@ -20,7 +20,7 @@ func runningProject(t *testing.T, name string) sweptProject {
 	t.Helper()
 	s := newSweptProject(t, "calls/"+name, name)
 	t.Cleanup(func() { s.run(t, "lab", "down", s.project, "-v") })
-	s.run(t, "lab", "up", s.folder)
+	s.start(t)
 	return s
 }
 

@@ -85,7 +85,7 @@ func (s twins) serve(t *testing.T, bug string, routes ...string) {
 
 	require.NoError(t, writeFile(filepath.Join(s.folder, "lab.yaml"), lab))
 	require.NoError(t, writeFile(filepath.Join(s.folder, ".env"), "PROJECT="+s.project+"\nBUGS="+bug+"\n"))
-	s.run(t, "lab", "up", s.folder)
+	s.start(t)
 }
 
 func TestCallsOfTwinsShowTheirBugs(t *testing.T) {

@@ -30,6 +30,7 @@ volumes: {data: {}}
 	"lab.yaml": `
 version: 1
 title: Shop
+disposable: true
 services:
   web: {kind: web, ready: [{http: {port: 8080, path: /readyz}}]}
 links:

@@ -139,6 +139,9 @@ func (c *change) carryTraffic(ctx context.Context) error {
 	declared := c.lab.Opened.Workloads()
 	for _, was := range c.traffic.workloads {
 		isSame := func(spec workload.Spec) bool { return spec.WithDefaults().Name == was.Workload.Name }
+		if was.Own && !was.Workload.Manual && c.lab.Asked().holdsTraffic(c.lab.Opened) {
+			continue // the user has asked for the earlier workloads, not for those of the new files
+		}
 		if !was.Own || slices.ContainsFunc(declared, isSame) {
 			err = errors.Join(err, carryWorkload(ctx, client.Dial(connection), was))
 		}
@@ -150,7 +153,7 @@ func (c *change) carryTraffic(ctx context.Context) error {
 // carryWorkload starts, stops or pauses a workload as it was. It keeps a rate that differs from the declared one.
 func carryWorkload(ctx context.Context, to *client.Client, was client.Status) (err error) {
 	name := was.Workload.Name
-	active := slices.Contains([]traffic.State{traffic.Preparing, traffic.Running, traffic.Paused}, was.State)
+	active := isActive(was)
 	switch {
 	case active && !was.Own:
 		_, err = to.Start(ctx, was.Workload)

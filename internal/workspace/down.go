@@ -191,7 +191,7 @@ func (ws *Workspace) AsItsFilesSay(ctx context.Context, l Lab) (Lab, bool) {
 	if len(asUsers.DataVolumes()) == len(l.DataVolumes()) {
 		return l, false
 	}
-	if files, ok := ws.Definition(ctx, l); !ok || teaches(files) {
+	if files, ok := ws.Definition(ctx, l); !ok || files.Disposable() {
 		return l, false
 	}
 

@@ -43,6 +43,9 @@ type Request struct {
 	Scale         map[string]int // if not nil, only the number of nodes of these services changes
 	Quiet         bool           // show a single line of progress instead of one for each node
 
+	NeedsTraffic    bool // refuse a user's own project whose workloads the user has not started
+	NeedsDisposable bool // refuse a user's own project
+
 	RenewAnonymous bool // recreate the nodes with new anonymous volumes
 	ResetVariables bool // drop the variables that the lab was started with
 
@@ -138,6 +141,9 @@ func (ws *Workspace) Ensure(ctx context.Context, r Request) (*Ensured, error) {
 		return e, err
 	}
 	if err := ws.mayReplace(ctx, r, e.Lab, e.Files); err != nil {
+		return e, err
+	}
+	if err := ws.checkNeeds(ctx, r, e.Lab, e.Files); err != nil {
 		return e, err
 	}
 	if r.Check != nil {
@@ -288,7 +294,12 @@ func (r Request) helpers(lab *labs.Lab) (*helper.Options, []workload.Spec, error
 	if r.Source.NoTraffic {
 		return options, nil, nil
 	}
-	workloads, err := cmp.Or(r.WorkloadInputs, lab).Bind(lab.Workloads())
+
+	declared := lab.Workloads()
+	if r.Source.holdsTraffic(lab) {
+		declared = AsManual(declared)
+	}
+	workloads, err := cmp.Or(r.WorkloadInputs, lab).Bind(declared)
 	if err != nil {
 		return nil, nil, err
 	}

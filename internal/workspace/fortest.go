@@ -105,5 +105,5 @@ func (ws *Workspace) testsInPlace(project Lab, files *labs.Lab, kind CopyKind) b
 	if project.Condition == Running || project.Condition == Foreign || isNamesake { // Ensure refuses the last two
 		return true
 	}
-	return teaches(files) && (kind != HiddenCopy || project.Exists() || ws.InCluster())
+	return files.Disposable() && (kind != HiddenCopy || project.Exists() || ws.InCluster())
 }

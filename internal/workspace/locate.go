@@ -14,7 +14,6 @@ import (
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
 
 // locate looks for the running lab that a request is about, and reports whether it is to be used as it is. Otherwise it
@@ -201,7 +200,7 @@ func (ws *Workspace) disposable(ctx context.Context, l Lab) bool {
 	}
 
 	files, ok := ws.Definition(ctx, l)
-	return ok && teaches(files)
+	return ok && files.Disposable()
 }
 
 func (l Lab) startedElsewhere(ref string) error {
@@ -223,7 +222,5 @@ func (l Lab) startedElsewhere(ref string) error {
 // keepsNodes reports whether a request only uses a user's own project, whose nodes must then stay as they are.
 func (r Request) keepsNodes(project Lab, lab *labs.Lab) bool {
 	uses := r.IfRunning == Adapt || r.IfRunning == Reuse
-	return uses && len(project.Nodes()) > 0 && project.Asked().Variant == lab.Variant && !teaches(lab)
+	return uses && len(project.Nodes()) > 0 && project.Asked().Variant == lab.Variant && !lab.Disposable()
 }
-
-func teaches(lab *labs.Lab) bool { return userdata.DisposableProject(lab.Spec().Project) }

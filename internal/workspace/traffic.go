@@ -13,8 +13,44 @@ import (
 )
 
 // StartTraffic starts the workloads of a lab as its file declares them now, like client.Client.StartDeclared. If the
-// file cannot be read, it warns, and starts them as they were.
+// file cannot be read, it warns, and starts them as they were. In a user's own project, it says what they send.
 func (ws *Workspace) StartTraffic(ctx context.Context, lab *live.Lab, names ...string) ([]client.Status, error) {
+	state, err := lab.State(ctx)
+	if err != nil {
+		return nil, err
+	}
+
+	changed, err := ws.startDeclared(ctx, lab, names)
+	if ws.labFrom(lab.Project, state).HasRealData() {
+		var started []workload.Spec
+		for _, s := range changed {
+			if isActive(s) {
+				started = append(started, s.Workload)
+			}
+		}
+		SaySending(ws.Console, lab.Project, started...)
+	}
+	return changed, err
+}
+
+// StopTraffic stops the named workloads, or all without names. In a user's own project, no later test restarts them.
+func (ws *Workspace) StopTraffic(ctx context.Context, lab *live.Lab, names ...string) ([]client.Status, error) {
+	state, err := lab.State(ctx)
+	if err != nil {
+		return nil, err
+	}
+	c, err := lab.Traffic(ctx)
+	if err != nil {
+		return nil, err
+	}
+
+	if ws.labFrom(lab.Project, state).HasRealData() {
+		return c.Withdraw(ctx, names...)
+	}
+	return c.Stop(ctx, names...)
+}
+
+func (ws *Workspace) startDeclared(ctx context.Context, lab *live.Lab, names []string) ([]client.Status, error) {
 	c, err := lab.Traffic(ctx)
 	if err != nil {
 		return nil, err

@@ -40,8 +40,8 @@ type Lab struct {
 	Summary string `json:"summary,omitempty" yaml:"summary,omitempty" wording:"true"`
 	// Cluster is one sentence about what is different in a Kubernetes cluster. It is printed when the lab starts there.
 	Cluster string `json:"cluster,omitempty" yaml:"cluster,omitempty"`
-	// Disposable lets ddsctl delete the lab's volumes without asking, so that it always starts clean. Default: true for
-	// a lab with exercises or from a class.
+	// Disposable lets ddsctl start the lab's workloads and delete its volumes without asking, so that it always starts
+	// clean. Default: true only for a lab from the catalogue or a class, and for a copy of one.
 	Disposable *bool `json:"disposable,omitempty" yaml:"disposable,omitempty"`
 	// AllowHosts are the hosts outside the project that its private copies may reach: names, addresses or subnets, each
 	// with an optional port, such as mail.example.org:587. The word all allows everything. Default: none.
@@ -54,7 +54,8 @@ type Lab struct {
 	Views []View `json:"views,omitempty" yaml:"views,omitempty"`
 	// Routes are the requests that are meant to wait, or whose errors are expected.
 	Routes []Route `json:"routes,omitempty" yaml:"routes,omitempty"`
-	// Workloads are the traffic that starts with the lab.
+	// Workloads are the traffic that starts with a disposable lab or a private copy. In a user's own project, it waits
+	// for `ddsctl traffic start`.
 	Workloads []workload.Spec `json:"workloads,omitempty" yaml:"workloads,omitempty"`
 	// Invariants are the conditions that `ddsctl explore` checks after each recovery from a fault.
 	Invariants []Invariant `json:"invariants,omitempty" yaml:"invariants,omitempty"`
@@ -231,4 +232,9 @@ type Variant struct {
 	Services map[string]Service `json:"services,omitempty" yaml:"services,omitempty" names:"service,strict"`
 
 	name string
+}
+
+// HasExercises reports whether the lab has exercises of any kind, including a program to write or a system to design.
+func (l *Lab) HasExercises() bool {
+	return len(l.Exercises) > 0 || l.Implement != nil || l.Design != nil
 }

@@ -19,6 +19,10 @@ var ErrNoTraffic = fmt.Errorf("%w: it has no traffic", ErrUnfit)
 // DeclaredTraffic returns the workloads that start with a lab, or ErrNoTraffic.
 func DeclaredTraffic(definition *labs.Lab) ([]workload.Spec, error) {
 	specs := slices.DeleteFunc(definition.Workloads(), func(s workload.Spec) bool { return s.Manual })
+	if len(specs) == 0 && len(definition.Workloads()) > 0 {
+		return nil, hint.Wrap(ErrNoTraffic, "remove `manual: true` from the workloads that tests should send; "+
+			"in your own project, they start by themselves only in a private copy")
+	}
 	if len(specs) == 0 {
 		return nil, hint.Wrap(ErrNoTraffic,
 			"add `workloads` to its lab.yaml; or start it, and run `ddsctl traffic start %s --target %s`",

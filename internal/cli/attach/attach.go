@@ -129,14 +129,18 @@ func attach(ctx context.Context, ws *workspace.Workspace, o attachOptions, args 
 	}
 	options := helper.Options{NoWire: o.noWire, NoClient: o.noClient}
 	workloads := lab.Workloads()
-	for i := range workloads {
-		workloads[i].Manual = workloads[i].Manual || !o.traffic // no unexpected load on a project that is already in use
-		options.Files = append(options.Files, workloads[i].TLS.CAFile)
+	if !o.traffic { // no unexpected load on a project that is already in use
+		workloads = workspace.AsManual(workloads)
+	}
+	for _, w := range workloads {
+		options.Files = append(options.Files, w.TLS.CAFile)
 	}
 	if workloads, err = lab.Bind(workloads); err != nil {
 		return err
 	}
 	workspace.SayTraffic(ws.Console, workloads...)
+	isManual := func(w workload.Spec) bool { return w.Manual }
+	workspace.SaySending(ws.Console, name, slices.DeleteFunc(slices.Clone(workloads), isManual)...)
 	options.Workloads = workload.Pack(workloads)
 	ws.HealBeforeAttach(ctx, name, state)
 	progress := ws.Progress()

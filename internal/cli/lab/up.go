@@ -55,6 +55,9 @@ A running project keeps its files, profiles and environment variables, unless
 you set other ones, also in .env. Another folder with the same name replaces it
 only if you name it with --name.
 
+The workloads of lab.yaml start with a teaching lab. In your own project, they
+wait for "ddsctl traffic start", because their requests would change your data.
+
 A stopped lab, as after a reboot, resumes with its data, its variant and your
 edited files, but without its faults.`,
 		Example: `  ddsctl lab up sharded-redis
@@ -120,6 +123,9 @@ func bringUp(ctx context.Context, ws *workspace.Workspace, r workspace.Request, 
 		return printUp(ws.Console, data)
 	}
 	up.SayUp()
+	if r.Scale == nil {
+		up.SayHeldTraffic(ctx)
+	}
 	if welcome {
 		up.SayReplacedCopy()
 	}

@@ -233,8 +233,8 @@ func newStopCommand(ws *workspace.Workspace) *cobra.Command {
 		ValidArgsFunction: command.CompleteLab(ws),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx := cmd.Context()
-			return withTraffic(ctx, ws, args, func(c *trafficclient.Client, names []string) error {
-				stopped, err := c.Stop(ctx, names...)
+			return withLab(ctx, ws, args, func(lab *live.Lab, names []string) error {
+				stopped, err := ws.StopTraffic(ctx, lab, names...)
 				if err != nil {
 					return err
 				}

@@ -11,9 +11,10 @@ import (
 // NewCommand returns `ddsctl traffic`.
 func NewCommand(ws *workspace.Workspace) *cobra.Command {
 	return command.Group("traffic", "Generate traffic, in a lab or against any address",
-		`Generates traffic and reports the results. A lab's own traffic starts with the
-lab and comes from a client inside it. "ddsctl traffic run" sends requests from
-this machine to any address.
+		`Generates traffic and reports the results. A lab's own traffic comes from a
+client inside it. It starts with a teaching lab or a private copy; in your own
+project, it waits for "ddsctl traffic start". "ddsctl traffic run" sends
+requests from this machine to any address.
 
 Traffic is open-loop by default: requests are sent on schedule, even while
 earlier ones are still waiting for a response. Latency is measured from the time

@@ -106,7 +106,7 @@ func (c *containers) start(ctx context.Context, d design) (err error) {
 	request := workspace.Request{Ref: c.brief.ref, Adjust: d.addTo, Check: requireNew,
 		OnImage: console.Steps(display).Image}
 	request.NoClient = c.ws.Page == nil // it only sends the requests that the learner types
-	request.Source.Name = name
+	request.Source.Name, request.NeedsDisposable = name, true
 	request.Source.Trust = c.brief.Trusted
 	c.up, err = c.muted.Ensure(ctx, request)
 	display.Close()

@@ -97,7 +97,7 @@ func (r *containers) ensure(ctx context.Context, quiet bool) (*workspace.Ensured
 	if r.folder.Language.image != "" {
 		request = r.pattern.requestWith(r.folder)
 	}
-	request.Quiet = quiet
+	request.Quiet, request.NeedsDisposable = quiet, true
 	up, err := r.ws.Ensure(ctx, request)
 	if exited, ok := errors.AsType[*ready.ExitError](err); ok && slices.Contains(r.pattern.Format.Implement.Services, exited.Service) {
 		return up, nil // an earlier version of the program

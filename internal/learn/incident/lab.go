@@ -41,6 +41,7 @@ type runningLab struct {
 
 // start starts the lab of a case, and returns a monitor for it. Close the lab afterwards, also after an error.
 func (l *runningLab) start(ctx context.Context, request workspace.Request, c cases.Case) (m *monitor, err error) {
+	request.NeedsTraffic = true
 	request.Check = func(files *labs.Lab, before engine.State) error {
 		if len(before.Containers) == 0 {
 			return nil

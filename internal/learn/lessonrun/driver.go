@@ -153,7 +153,7 @@ func (d *labDriver) up(ctx context.Context, ref, variant string) error {
 		if err != nil {
 			return err
 		}
-		r.OnImage = d.building
+		r.OnImage, r.NeedsTraffic = d.building, d.Lab.Format != nil && d.Lab.Format.HasExercises()
 		r.Ref, r.IfRunning = handout.Ref(d.Lab), workspace.Adapt
 		r.Source.Name, r.Source.NoTraffic, r.Source.Trust = d.Lab.Project.Name, l.Asked().NoTraffic, d.Trusted
 	}

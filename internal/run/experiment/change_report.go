@@ -1,12 +1,10 @@
 package experiment
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -130,40 +128,9 @@ func (c change) heading() string {
 func (c change) about() string {
 	var all []string
 	for _, w := range c.Workloads {
-		all = append(all, describe(w.Redacted()))
+		all = append(all, w.Describe())
 	}
 	return strings.Join(all, "; ")
-}
-
-func describe(w workload.Spec) string {
-	text := "requests to " + strings.Join(w.Target, ", ")
-	if w.Arrival.Rate > 0 {
-		text = fmt.Sprintf("%g requests per second to %s", w.Arrival.Rate, strings.Join(w.Target, ", "))
-	}
-
-	var operations []string
-	for _, op := range slices.Concat(w.Mix, w.Steps) {
-		operations = append(operations, nameOf(op))
-	}
-	switch {
-	case len(w.Steps) > 0:
-		return text + ": " + strings.Join(operations, ", then ")
-	case len(w.Mix) > 0:
-		return text + ": " + strings.Join(operations, ", ")
-	}
-	return text
-}
-
-func nameOf(op workload.Operation) string {
-	if op.Operation != "" && op.Operation != workload.Request {
-		return string(op.Operation)
-	}
-
-	method := "GET"
-	if op.Body != "" {
-		method = "POST"
-	}
-	return strings.TrimSpace(cmp.Or(op.Method, method) + " " + op.Path)
 }
 
 // command returns the command line that repeats the experiment, without the target's password.

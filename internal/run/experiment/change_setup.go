@@ -75,6 +75,10 @@ func experimentsOf(o Options, lab *labs.Lab) ([]format.Experiment, error) {
 func workloadsOf(o Options, lab *labs.Lab) ([]workload.Spec, error) {
 	if o.Target == "" {
 		workloads, err := explore.DeclaredTraffic(lab)
+		if err != nil && len(lab.Workloads()) > 0 {
+			return nil, hint.Wrap(exit.Usagef("--before needs --target, because all workloads of %s are manual", lab.Slug),
+				"%s", hint.Of(err))
+		}
 		if err != nil {
 			return nil, hint.Wrap(exit.Usagef("--before needs --target, because %s has no workloads", lab.Slug),
 				"add the URL that users request: --target %s", explore.Entrance(lab))

@@ -10,7 +10,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/runtime/userdata"
 	"github.com/ddsctl/ddsctl/scenarios/live"
 	"github.com/ddsctl/ddsctl/scenarios/script"
 )
@@ -73,7 +72,7 @@ func (r *scenarioRuns) named(ctx context.Context) (workspace.Request, error) {
 
 	// A project that the user has chosen keeps its own files, even if the scenario is in another checkout.
 	if files, err := workspace.Read(ctx, request.Ref); err == nil && !lab.Disposable() && !lab.Attached() {
-		if files.Slug == lab.Slug && !userdata.DisposableProject(files.Spec().Project) {
+		if files.Slug == lab.Slug && !files.Disposable() {
 			request.Ref = lab.Ref()
 		}
 	}
@@ -96,7 +95,7 @@ func (r *scenarioRuns) remember(ctx context.Context, up *workspace.Ensured, fail
 	if failure == nil {
 		up.SayReplacedCopy()
 	}
-	if userdata.DisposableProject(up.Files.Spec().Project) {
+	if up.Files.Disposable() {
 		return
 	}
 

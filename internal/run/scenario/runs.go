@@ -171,6 +171,7 @@ func (r *scenarioRuns) command(seed uint64) string {
 func (r *scenarioRuns) up(ctx context.Context, entry script.Compare) (*live.Lab, error) {
 	request := r.request(entry)
 	r.traffic = r.found.Scenario.Workloads
+	request.NeedsTraffic = r.found.Scenario.Workloads == nil
 	request.Check = func(lab *labs.Lab, state engine.State) error {
 		if err := cmp.Or(r.checkModelFile(lab), r.bind(lab)); err != nil {
 			return err
@@ -188,6 +189,10 @@ func (r *scenarioRuns) up(ctx context.Context, entry script.Compare) (*live.Lab,
 	}
 	if err != nil {
 		return nil, err
+	}
+
+	if up.Lab.HasRealData() {
+		workspace.SaySending(r.ws.Console, up.Lab.Name, r.found.Scenario.Workloads...)
 	}
 	return r.ws.OpenLive(ctx, up.Lab)
 }

@@ -349,17 +349,17 @@ func (g *guesser) workloads() {
 		g.line("\n# workloads: [{name: visitors, target: \"http://SERVICE/\", arrival: {process: poisson, rate: 10}}]")
 		return
 	}
-	g.line("\n# Start a workload with: ddsctl traffic start. Without manual, it starts with the lab.")
+	g.line("\n# Tests send these requests to a private copy. To send them to the project itself: ddsctl traffic start")
 	g.line("workloads:")
 	for _, t := range targets {
 		g.line("  - name: %s", t.name)
 		g.line("    target: %s # the service publishes this port", t.url)
-		g.line("    manual: true")
 		g.line("    arrival: {process: poisson, rate: 10}")
 		if strings.HasPrefix(t.url, "https") {
 			g.line("    tls: {insecure: true} # the certificate is not verified; see ca_file and server_name")
 		}
 		if !strings.HasPrefix(t.url, "http") {
+			g.line("    manual: true # users rarely call a database themselves, so tests leave this workload out")
 			g.line("    mix: [{operation: read}] # reads do not change data; add {operation: write} if writes are safe")
 		}
 	}

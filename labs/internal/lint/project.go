@@ -21,6 +21,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/spelling"
 	"github.com/ddsctl/ddsctl/runtime/mountpath"
 	"github.com/ddsctl/ddsctl/runtime/plan"
+	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
 
 // project checks the Compose project without a variant and with each variant.
@@ -61,10 +62,19 @@ func (l *linter) project(ctx context.Context) {
 		}
 		if variant == "" && l.lab != nil {
 			l.personal(lab)
+			l.disposable(lab)
 		}
 	}
 	if l.lab != nil && len(opened) == len(variants) {
 		l.names(opened)
+	}
+}
+
+// disposable warns of a lab with exercises that ddsctl would treat as a user's own project, unless its author says so.
+func (l *linter) disposable(lab Variant) {
+	if l.lab.HasExercises() && l.lab.Disposable == nil && !userdata.DisposableProject(lab.Spec.Project) {
+		l.warn(labfile.Format, "the lab has exercises, but its traffic will not start by itself, and `lab down` will "+
+			"keep its volumes; add `disposable: true`, or `disposable: false` if its data matters")
 	}
 }
 

@@ -53,6 +53,8 @@ type StartAsk struct {
 // StopAsk is the argument of MethodStop.
 type StopAsk struct {
 	Names []string `json:"names,omitempty"` // empty for all
+	// Withdraw makes the lab's own workloads among them manual, so that MethodRestore does not start them again.
+	Withdraw bool `json:"withdraw,omitempty"`
 }
 
 // SetAsk is the argument of MethodSet.
@@ -169,6 +171,11 @@ func (c *Client) start(ctx context.Context, ask StartAsk) ([]Status, error) {
 // Stop stops the named workloads, or all without names, and returns their final status.
 func (c *Client) Stop(ctx context.Context, names ...string) ([]Status, error) {
 	return c.statuses(ctx, MethodStop, StopAsk{Names: names})
+}
+
+// Withdraw is like Stop, but Restore does not start the workloads again.
+func (c *Client) Withdraw(ctx context.Context, names ...string) ([]Status, error) {
+	return c.statuses(ctx, MethodStop, StopAsk{Names: names, Withdraw: true})
 }
 
 // Set changes a running workload, or all of them if name is empty.

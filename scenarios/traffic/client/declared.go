@@ -65,6 +65,16 @@ func (r *Role) startDeclared(_ context.Context, ask StartAsk) ([]Status, error) 
 	return append(started, r.status(removed, false)...), err
 }
 
+// makeManual keeps the lab's own workloads with these names from being restored. Without names, it changes all of them.
+func (r *Role) makeManual(names []string) {
+	own := maps.Clone(r.declared())
+	for name, spec := range own {
+		spec.Manual = spec.Manual || len(names) == 0 || slices.Contains(names, name)
+		own[name] = spec
+	}
+	r.own.Store(&own)
+}
+
 // needsStart reports whether a workload that was not named must be started, or restarted with its new declaration.
 func (r *Role) needsStart(before, now workload.Spec) bool {
 	if !r.runs(now.Name) {

@@ -107,6 +107,9 @@ func (r *Role) stop(ctx context.Context, ask StopAsk) ([]Status, error) {
 	if err != nil {
 		return nil, err
 	}
+	if ask.Withdraw {
+		r.makeManual(ask.Names)
+	}
 	r.haltAll(names)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()

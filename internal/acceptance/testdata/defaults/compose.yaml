@@ -3,7 +3,6 @@ x-service: &service
   init: true
   user: root
   stop_grace_period: 1s
-  labels: {example.project: NAME}
 services:
   web:
     <<: *service

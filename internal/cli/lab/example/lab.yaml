@@ -1,6 +1,7 @@
 version: 1
 title: Replication lag
 terms: [replication lag]
+disposable: true
 services:
   replica: {ready: [{command: [sh, -c, "redis-cli role | grep connected"]}]}
   app: {ready: [{tcp: 8080}]}

@@ -35,21 +35,19 @@ links:
   - {from: web, to: redis, port: 6379} # named in its command
   - {from: worker, to: redis, port: 6379} # named in QUEUE_HOST
 
-# Start a workload with: ddsctl traffic start. Without manual, it starts with the lab.
+# Tests send these requests to a private copy. To send them to the project itself: ddsctl traffic start
 workloads:
   - name: proxy-80
     target: http://proxy:80/ # the service publishes this port
-    manual: true
     arrival: {process: poisson, rate: 10}
   - name: proxy-443
     target: https://proxy:443/ # the service publishes this port
-    manual: true
     arrival: {process: poisson, rate: 10}
     tls: {insecure: true} # the certificate is not verified; see ca_file and server_name
   - name: redis-6379
     target: redis://redis:6379 # the service publishes this port
-    manual: true
     arrival: {process: poisson, rate: 10}
+    manual: true # users rarely call a database themselves, so tests leave this workload out
     mix: [{operation: read}] # reads do not change data; add {operation: write} if writes are safe
 
 urls:
