@@ -56,6 +56,7 @@ func (ws *Workspace) ForTest(ctx context.Context, r Request, kind CopyKind, use 
 	case project.copyIn != "":
 		was := project.Asked()
 		located.Source.Name, located.Source.Keep, located.Source.Listed = project.Name, was.Keep, was.Listed
+		defer copies.Supervise(ctx, ws.client, project.copyIn)()
 		return use(ws.within(project.copyIn), located)
 	case ws.testsInPlace(project, files, kind):
 		return use(ws, r)

@@ -79,11 +79,28 @@ func openCopy(ctx context.Context, box sandbox.Sandbox, ref string, options labs
 		return nil, err
 	}
 	lab.Notes = append(lab.Notes, notes...)
+	moveAddresses(lab, box.Moved())
 
 	if err := box.Close(lab.Project, AllowedHosts(lab)); err != nil {
 		return nil, err
 	}
 	return lab, nil
+}
+
+// moveAddresses changes the addresses in the parts of a lab that its Compose project does not contain.
+func moveAddresses(lab *labs.Lab, moved sandbox.Moved) {
+	if len(moved) == 0 {
+		return
+	}
+
+	for key, text := range lab.Contents {
+		lab.Contents[key] = []byte(moved.In(string(text)))
+	}
+	if lab.Format != nil {
+		for i, w := range lab.Format.Workloads {
+			lab.Format.Workloads[i].Target = moved.Each(w.Target)
+		}
+	}
 }
 
 // AllowedHosts returns the hosts that a lab's lab.yaml allows its private copies to reach.

@@ -15,7 +15,7 @@ const advice = "to allow a host, add it to allow_hosts in lab.yaml, or give the 
 // Refusal counts the attempts of one service to reach one destination outside its copy.
 type Refusal struct {
 	From     string `json:"from"`           // a service, or client for the traffic client
-	Host     string `json:"host"`           // its name in the service's hosts file, or else its address
+	Host     string `json:"host"`           // its name if the service's settings reveal it, or else its address
 	Port     uint16 `json:"port,omitempty"` // 0 if the protocol has none
 	Protocol string `json:"protocol"`       // tcp, udp, icmp, or the number of another
 	Count    uint64 `json:"count"`          // of connections for TCP, and otherwise of packets

@@ -43,6 +43,8 @@ const (
 	// LabelAsked is set on one of ddsctl's helpers. It is a hash of the lab, its source and its options. If only these
 	// change, only that helper is recreated, so there is always one container whose other labels are current.
 	LabelAsked = "ddsctl.asked"
+	// LabelRestart is set on a container that ddsctl restarts in place of the engine. It has the restart policy.
+	LabelRestart = "ddsctl.restart"
 	// LabelAttached is set on objects that ddsctl added to a project that it did not start. Everything else in that
 	// project does not belong to ddsctl.
 	LabelAttached = "ddsctl.attached"

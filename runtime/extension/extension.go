@@ -19,11 +19,14 @@ const (
 	RotateLogs = "x-ddsctl-rotate-logs"
 	// Prebuilt marks a service for which a variant names another image, but no other build.
 	Prebuilt = "x-ddsctl-prebuilt"
+	// Supervised marks a service whose restart policy only applies while a command of ddsctl supervises it.
+	Supervised = "x-ddsctl-supervised"
 
 	ownTag       = "x-ddsctl-own-tag"
 	privateNames = "x-ddsctl-private-names"
 	replacements = "x-ddsctl-replacements"
 	imageVolumes = "x-ddsctl-image-volumes"
+	original     = "x-ddsctl-original-project"
 )
 
 // With returns a copy of a service that also has some marks.
@@ -83,6 +86,23 @@ func WithOwnTag(s types.ServiceConfig, name string) types.ServiceConfig {
 // OwnTag returns the name of WithOwnTag, or "".
 func OwnTag(s types.ServiceConfig) string {
 	name, _ := s.Extensions[ownTag].(tag)
+	return string(name)
+}
+
+// projectName is a type that no Compose file can produce.
+type projectName string
+
+// WithOriginalProject returns a copy of a service whose containers can also be reached by the names that they would
+// have in another project.
+func WithOriginalProject(s types.ServiceConfig, project string) types.ServiceConfig {
+	s = With(s)
+	s.Extensions[original] = projectName(project)
+	return s
+}
+
+// OriginalProject returns the name of WithOriginalProject, or "".
+func OriginalProject(s types.ServiceConfig) string {
+	name, _ := s.Extensions[original].(projectName)
 	return string(name)
 }
 

@@ -3,16 +3,11 @@ package launch
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
-	"io/fs"
 	"maps"
 	"net/netip"
-	"os"
-	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/compose-spec/compose-go/v2/types"
@@ -46,69 +41,6 @@ func isClosed(project *types.Project) bool {
 
 func isFenced(state engine.State) bool {
 	return slices.ContainsFunc(state.Networks, func(n engine.Network) bool { return n.Labels[labelFenced] != "" })
-}
-
-func cannotClose(cause error) error {
-	return hint.Wrap(fmt.Errorf("cannot keep the private copy from reaching the outside: %w", cause),
-		"if it may call every host that it names, use --allow-host %s, or write `allow_hosts: [%[1]s]` in lab.yaml",
-		egress.All)
-}
-
-// checkClosable returns an error if a project is marked as closed, but would have a way around its fence.
-func (l *Launcher) checkClosable(project *types.Project) error {
-	if !isClosed(project) {
-		return nil
-	}
-	if _, ok := l.engine.(fencer); !ok || l.cluster != nil {
-		return cannotClose(errors.New("that needs a container engine, such as Docker"))
-	}
-
-	var ways []string
-	for name, service := range project.Services {
-		ways = append(ways, sharedWithHost(name, service)...)
-		for key := range service.Networks {
-			if network := project.Networks[key]; network.External {
-				ways = append(ways, fmt.Sprintf("network %s is external", key))
-			} else if network.Driver != "" && network.Driver != "bridge" {
-				ways = append(ways, fmt.Sprintf("network %s has the driver %s", key, network.Driver))
-			}
-		}
-	}
-	if len(ways) == 0 {
-		return nil
-	}
-	slices.Sort(ways)
-	return cannotClose(errors.New(strings.Join(slices.Compact(ways), ", and ")))
-}
-
-// sharedWithHost describes the namespaces and the sockets through which a service reaches programs outside its project.
-func sharedWithHost(name string, service types.ServiceConfig) (ways []string) {
-	modes := map[string]string{"network_mode": service.NetworkMode, "pid": service.Pid, "ipc": service.Ipc}
-	for key, mode := range modes {
-		isOwn := slices.Contains([]string{"", "none", "private", "shareable"}, mode)
-		if !isOwn && !strings.HasPrefix(mode, types.ServicePrefix) {
-			ways = append(ways, fmt.Sprintf("service %s has %s: %s", name, key, mode))
-		}
-	}
-
-	for _, m := range service.Volumes {
-		if m.Type == types.VolumeTypeBind && leadsToSockets(m.Source) {
-			ways = append(ways, fmt.Sprintf("service %s mounts %s", name, m.Source))
-		}
-	}
-	return ways
-}
-
-// leadsToSockets reports whether a path is a socket, or one of the folders in which the host's services keep theirs.
-func leadsToSockets(path string) bool {
-	info, err := os.Stat(path)
-	if err != nil { // the engine's socket may only exist in its virtual machine
-		return strings.HasSuffix(path, ".sock")
-	}
-
-	parent := filepath.Dir(path)
-	isRunFolder := slices.Contains([]string{"/run", "/var/run"}, path) || parent == "/run" || parent == "/var/run"
-	return info.Mode()&fs.ModeSocket != 0 || (info.IsDir() && isRunFolder)
 }
 
 // behindFence returns a copy of a project whose bridges have the names that its fence applies to, and whose services

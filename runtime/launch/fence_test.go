@@ -52,11 +52,21 @@ func (f *fencing) CreateContainer(ctx context.Context, spec engine.ContainerSpec
 	return f.Engine.CreateContainer(ctx, spec)
 }
 
-func fencingWorld(t *testing.T) (*fencing, *launch.Launcher) {
+func newFencing(t *testing.T) *fencing {
 	t.Helper()
 	e, _ := world(t)
-	f := &fencing{Engine: e, ttls: map[string]int{}}
-	return f, launch.New(f, launch.Options{Address: e.Address(), LockDir: t.TempDir(), NodeBinary: build(t, "1")})
+	return &fencing{Engine: e, ttls: map[string]int{}}
+}
+
+// launcher returns a Launcher for the engine, or for one that wraps it.
+func (f *fencing) launcher(t *testing.T, e launch.Engine, binary string) *launch.Launcher {
+	return launch.New(e, launch.Options{Address: f.Address(), LockDir: t.TempDir(), NodeBinary: binary})
+}
+
+func fencingWorld(t *testing.T) (*fencing, *launch.Launcher) {
+	t.Helper()
+	f := newFencing(t)
+	return f, f.launcher(t, f, build(t, "1"))
 }
 
 func closed(t *testing.T, s plan.Spec, allowed ...string) plan.Spec {

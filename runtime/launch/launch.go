@@ -56,6 +56,8 @@ type Options struct {
 	NodeBinary string
 	// Now returns the time that determines whether an image is old. nil means time.Now.
 	Now func() time.Time
+	// Resolver finds the names for the list of refused connections. nil means that of this machine.
+	Resolver Resolver
 }
 
 // Launcher starts labs in one engine.
@@ -115,7 +117,7 @@ func (s Show) serial() Show {
 // the lab runs without them, and the result contains a warning. A project that is marked as closed (package egress)
 // starts behind a fence, or not at all.
 func (l *Launcher) Up(ctx context.Context, spec plan.Spec, options UpOptions, show Show) (lifecycle.Result, error) {
-	if err := l.checkClosable(spec.Project); err != nil {
+	if err := l.checkSharedMounts(ctx, spec.Project); err != nil {
 		return lifecycle.Result{}, err
 	}
 	if !options.DryRun {

@@ -32,7 +32,7 @@ func (l *Launcher) Refused(ctx context.Context, project string) (egress.Refusals
 	}
 
 	var all egress.Refusals
-	names := map[string]map[netip.Addr]string{} // by container
+	names := map[string]func(netip.Addr) string{} // by container
 	for _, r := range reply.Refused {
 		refusal := egress.Refusal{
 			From: r.From.String(), Host: r.To.String(), Port: r.Port, Protocol: r.Protocol, Count: r.Count,
@@ -40,10 +40,10 @@ func (l *Launcher) Refused(ctx context.Context, project string) (egress.Refusals
 		if senders := sendersOf(r, helper.Nodes(state)); len(senders) > 0 {
 			id := senders[0].ID
 			if names[id] == nil {
-				names[id] = l.hostNames(ctx, id)
+				names[id] = l.namesOf(ctx, id)
 			}
 			refusal.From = servicesOf(senders)
-			if name := names[id][r.To]; name != "" {
+			if name := names[id](r.To); name != "" {
 				refusal.Host = name
 			}
 		}
@@ -95,30 +95,4 @@ func servicesOf(nodes []engine.Container) string {
 		}
 	}
 	return strings.Join(slices.Compact(names), " or ")
-}
-
-// hostNames returns the names in a container's hosts file, by address. An address with several entries has no name,
-// because the node may have asked for any of them.
-func (l *Launcher) hostNames(ctx context.Context, id string) map[netip.Addr]string {
-	var file []byte
-	if e, ok := l.engine.(fencer); ok {
-		file, _ = e.ReadFile(ctx, id, "/etc/hosts") // without it, the addresses are shown
-	}
-
-	names := map[netip.Addr]string{}
-	for line := range strings.Lines(string(file)) {
-		words := strings.Fields(line)
-		if len(words) < 2 {
-			continue
-		}
-		address, err := netip.ParseAddr(words[0])
-		if err != nil {
-			continue
-		}
-		if _, again := names[address]; again {
-			words[1] = ""
-		}
-		names[address] = words[1]
-	}
-	return names
 }

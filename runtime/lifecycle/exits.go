@@ -19,6 +19,9 @@ import (
 // exited for a moment before each restart.
 const restartGap = time.Second
 
+// supervisedGap is like restartGap, for a container that ddsctl restarts itself.
+const supervisedGap = 15 * time.Second
+
 // exitWatch notices containers that exit while a run waits for other ones. A container is described by the WaitReady
 // step that it has, or would have.
 type exitWatch struct {
@@ -81,13 +84,17 @@ func (w *exitWatch) add(ctx context.Context, step plan.Step) {
 
 // staysDown reports whether the engine has given up restarting a container.
 func (w *exitWatch) staysDown(ctx context.Context, id string) bool {
-	for range 2 {
-		if err := w.run.l.pause(ctx, restartGap/2); err != nil {
+	const interval = restartGap / 2
+	for gap, waited := restartGap, time.Duration(0); waited < gap; waited += interval {
+		if err := w.run.l.pause(ctx, interval); err != nil {
 			return false
 		}
 		c, err := w.run.l.engine.InspectContainer(ctx, id)
 		if err != nil || c.Phase != engine.PhaseExited {
 			return false
+		}
+		if c.Labels[engine.LabelRestart] != "" {
+			gap = supervisedGap
 		}
 	}
 	return true

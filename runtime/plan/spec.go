@@ -14,6 +14,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/extension"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
@@ -116,8 +117,13 @@ func (s Service) Container(number int) engine.ContainerSpec {
 	c.Labels = maps.Clone(s.template.Labels)
 	c.Labels[engine.LabelNumber] = strconv.Itoa(number)
 	c.Networks = slices.Clone(s.template.Networks)
+
+	names := []string{c.Name}
+	if original := extension.OriginalProject(c.Service); original != "" {
+		names = append(names, containerName(original, c.Service, number))
+	}
 	for i := range c.Networks {
-		c.Networks[i].Aliases = aliases(s.Name, c.Name, s.template.Service.Networks[s.networkKey(i)])
+		c.Networks[i].Aliases = aliases(s.Name, names, s.template.Service.Networks[s.networkKey(i)])
 	}
 	return c
 }
@@ -132,12 +138,12 @@ func containerName(project string, config types.ServiceConfig, number int) strin
 
 func (s Service) networkKey(i int) string { return s.template.Service.NetworksByPriority()[i] }
 
-func aliases(service, container string, config *types.ServiceNetworkConfig) []string {
+func aliases(service string, container []string, config *types.ServiceNetworkConfig) []string {
 	var names []string
 	if config.ServiceNameAliasEnabled() {
 		names = append(names, service)
 	}
-	names = append(names, container)
+	names = append(names, container...)
 	if config != nil {
 		names = append(names, config.Aliases...)
 	}

@@ -28,7 +28,8 @@ const (
 // machineFolders hold the state of the running system, which a copy of their files cannot replace.
 var machineFolders = []string{"/dev", "/proc", "/sys", "/run", "/var/run", "/var/lib/docker"}
 
-// ownMounts points each bind mount through which a user's files could change at a place in the sandbox.
+// ownMounts points each bind mount through which a user's files could change at a place in the sandbox. It does the
+// same with those whose files need other addresses.
 func (s Sandbox) ownMounts(project *types.Project) (notes []string) {
 	var written []string
 	for _, m := range binds(project) {
@@ -42,12 +43,17 @@ func (s Sandbox) ownMounts(project *types.Project) (notes []string) {
 		}
 	}
 
+	moved := s.Moved()
 	for _, m := range binds(project) {
 		source := resolved(m.Source)
+		if !s.canCopy(source) || contains(string(s), source) {
+			continue
+		}
+
 		overlaps := func(other string) bool { return contains(source, other) || contains(other, source) }
 		_, err := os.Lstat(source)
 		isCreated := errors.Is(err, fs.ErrNotExist) // by the engine
-		if (isCreated || slices.ContainsFunc(written, overlaps)) && s.canCopy(source) && !contains(string(s), source) {
+		if isCreated || slices.ContainsFunc(written, overlaps) || len(moved.filesWithAddresses(source, false)) > 0 {
 			m.Source, m.Extensions = s.mirror(source), types.Extensions{originalExtension: source}
 		}
 	}
@@ -115,20 +121,28 @@ type Mounted struct {
 	Original, Copy string
 	// Omit has the paths below it that were copied earlier, relative to it.
 	Omit []string
+
+	isWritten bool // a service can write to it, or below it
 }
 
 // Uncopied returns what must still be copied before an isolated project starts. Each source is copied only once, so a
 // recreated container finds what its predecessor has written. Call MarkCopied after each.
 func (s Sandbox) Uncopied(project *types.Project) (all []Mounted) {
-	var originals []string
+	var originals, written []string
 	for _, m := range binds(project) {
-		if original, isCopy := m.Extensions[originalExtension].(string); isCopy && !s.hasCopied(original) {
+		original, isCopy := m.Extensions[originalExtension].(string)
+		if isCopy && !s.hasCopied(original) {
 			originals = append(originals, original)
+		}
+		if isCopy && !m.ReadOnly {
+			written = append(written, original)
 		}
 	}
 
 	for _, original := range outermost(originals) {
-		all = append(all, Mounted{Original: original, Copy: s.mirror(original), Omit: s.copiedBelow(original)})
+		m := Mounted{Original: original, Copy: s.mirror(original), Omit: s.copiedBelow(original)}
+		m.isWritten = slices.ContainsFunc(written, func(path string) bool { return contains(original, path) })
+		all = append(all, m)
 	}
 	return all
 }

@@ -16,10 +16,16 @@ import (
 // the copy lacks. Call CopyMounts before the project starts.
 func (s Sandbox) Isolate(ctx context.Context, project *types.Project) (notes []string, err error) {
 	s.ownVolumes(project)
-	notes = slices.Concat(s.ownNetworks(project), s.ownMounts(project))
+	notes = slices.Concat(dropLabels(project), s.ownNetworks(project))
+	moved, err := s.ownSubnets(ctx, project)
+	if err != nil {
+		return nil, err
+	}
+	notes = slices.Concat(notes, moved, s.ownMounts(project))
 
 	for name, service := range project.Services {
-		service = withOwnImage(s.withOwnNames(service))
+		service = extension.WithOriginalProject(service, strings.TrimSuffix(project.Name, s.Suffix()))
+		service = extension.With(withOwnImage(s.withOwnNames(service)), extension.Supervised)
 		for i, port := range service.Ports {
 			if service.Ports[i].Published, err = s.port(ctx, port.Published); err != nil {
 				return nil, fmt.Errorf("choose a port for the copy of %s: %w", name, err)

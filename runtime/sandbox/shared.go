@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -50,6 +51,12 @@ func Shared(project *types.Project) (shared []string) {
 func isSocket(path string) bool {
 	info, err := os.Stat(path)
 	return err == nil && info.Mode()&fs.ModeSocket != 0
+}
+
+// Holds reports whether a path is in a sandbox, so that only the copies in that sandbox use it.
+func Holds(path string) bool {
+	parent := filepath.Dir(path)
+	return Sandbox(path).IsValid() || (parent != path && Holds(parent))
 }
 
 // Inside returns a path relative to a folder, and whether it is in that folder. It resolves the symbolic links of both.

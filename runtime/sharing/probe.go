@@ -5,6 +5,7 @@ package sharing
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -68,10 +69,14 @@ func WithProbe(ctx context.Context, e Engine, use func(Probe)) error {
 type question struct {
 	Path   string        `json:"path"`
 	Sample []SampledFile `json:"sample"`
+	// Sockets asks whether the path is free of sockets instead.
+	Sockets bool `json:"sockets,omitempty"`
+
+	kind engine.MountKind // "" for a bind mount
 }
 
 // Answer is the program in the Probe's container. It prints a finding for each question.
-func Answer(w io.Writer, text string) error {
+func Answer(ctx context.Context, w io.Writer, text string) error {
 	var questions []question
 	if err := json.Unmarshal([]byte(text), &questions); err != nil {
 		return fmt.Errorf("read the question: %w", err)
@@ -79,7 +84,11 @@ func Answer(w io.Writer, text string) error {
 
 	findings := make([]Finding, len(questions))
 	for i, q := range questions {
-		findings[i] = Look(q.Path, q.Sample)
+		if q.Sockets {
+			findings[i] = lookForSockets(ctx, q.Path)
+		} else {
+			findings[i] = Look(q.Path, q.Sample)
+		}
 	}
 	return json.NewEncoder(w).Encode(findings)
 }
@@ -108,8 +117,9 @@ func (p Probe) run(ctx context.Context, questions []question) (findings []Findin
 	spec := engine.ContainerSpec{Name: "ddsctl-look-" + strings.ToLower(rand.Text()[:8]), NetworkMode: "none"}
 	inside := make([]question, len(questions))
 	for i, q := range questions {
-		inside[i] = question{Path: "/mounts/" + strconv.Itoa(i), Sample: q.Sample}
-		mount := engine.Mount{Kind: engine.MountBind, Source: q.Path, Target: inside[i].Path, ReadOnly: true}
+		inside[i] = question{Path: "/mounts/" + strconv.Itoa(i), Sample: q.Sample, Sockets: q.Sockets}
+		kind := cmp.Or(q.kind, engine.MountBind)
+		mount := engine.Mount{Kind: kind, Source: q.Path, Target: inside[i].Path, ReadOnly: true}
 		spec.Mounts = append(spec.Mounts, mount)
 	}
 	text, err := json.Marshal(inside)

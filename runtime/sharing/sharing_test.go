@@ -27,7 +27,7 @@ type machine struct {
 	broken error
 }
 
-func (m machine) RunContainer(_ context.Context, spec engine.ContainerSpec, stdout, _ io.Writer) (int, error) {
+func (m machine) RunContainer(ctx context.Context, spec engine.ContainerSpec, stdout, _ io.Writer) (int, error) {
 	var questions []question
 	if err := errors.Join(m.broken, json.Unmarshal([]byte(spec.Service.Command[2]), &questions)); err != nil {
 		return 0, err
@@ -44,7 +44,7 @@ func (m machine) RunContainer(_ context.Context, spec engine.ContainerSpec, stdo
 	}
 
 	text, err := json.Marshal(questions)
-	return 0, errors.Join(err, Answer(stdout, string(text)))
+	return 0, errors.Join(err, Answer(ctx, stdout, string(text)))
 }
 
 func (m machine) probe() Probe { return Probe{Engine: m, Address: "unix:///docker.sock"} }

@@ -76,6 +76,9 @@ func (c *Copier) CopyMounts(ctx context.Context, project *types.Project, show fu
 	for i, m := range mounts {
 		err := c.copyFiles(ctx, jobFor(m), sizes[i], show)
 		if err == nil {
+			for _, file := range c.box.MoveAddresses(m) {
+				c.note("the copy of " + file + " still has the original's addresses, because you may not change it")
+			}
 			err = c.box.MarkCopied(m)
 		}
 		if err != nil {

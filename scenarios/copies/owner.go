@@ -53,6 +53,7 @@ type Owner struct {
 	lock    *lock.Lock
 	stop    context.CancelFunc
 	holding sync.WaitGroup
+	release func() // ends the supervision
 }
 
 // Own creates a sandbox in a folder that the engine sees. Call End afterwards.
@@ -68,13 +69,15 @@ func Own(ctx context.Context, e Engine) (*Owner, error) {
 
 	o := &Owner{Sandbox: box, engine: e}
 	if o.lock, err = lock.Acquire(ctx, box.Path(), ownerLock, nil); err == nil {
-		err = errors.Join(os.WriteFile(box.Path(engineFile), []byte(e.Address()), 0o600), sharing.Mark(box.Path()))
+		err = errors.Join(os.WriteFile(box.Path(engineFile), []byte(e.Address()), 0o600), sharing.Mark(box.Path()),
+			avoidSubnets(ctx, e, box))
 	}
 	if err != nil {
 		err = fmt.Errorf("prepare a temporary folder: %w", err)
 		return nil, errors.Join(err, o.lock.Release(), os.RemoveAll(box.Path()))
 	}
 
+	o.release = Supervise(ctx, e, box)
 	ctx, o.stop = context.WithCancel(context.WithoutCancel(ctx))
 	o.holding.Go(func() { o.holdClients(ctx) })
 	return o, nil
@@ -109,6 +112,7 @@ func (o *Owner) holdClients(ctx context.Context) {
 func (o *Owner) End(ctx context.Context, show launch.Show) error {
 	o.stop()
 	o.holding.Wait()
+	o.release()
 	if err := o.lock.Abandon(); err != nil {
 		return err
 	}

@@ -13,6 +13,8 @@ func newLookCommand(con *console.Console) *cobra.Command {
 		Use:   "look QUESTION",
 		Short: "Report whether mounts have the files of the machine that runs ddsctl",
 		Args:  command.Positional(cobra.ExactArgs(1)),
-		RunE:  func(_ *cobra.Command, args []string) error { return sharing.Answer(con.Stdout, args[0]) },
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return sharing.Answer(cmd.Context(), con.Stdout, args[0])
+		},
 	}
 }

@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -87,7 +88,9 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 		}
 
 		return ws.InSandbox(ctx, func(inner *workspace.Workspace) (err error) {
-			if err := inner.Sandbox.Declare(origin.AllowedHosts(c.after)); err != nil {
+			err = errors.Join(inner.Sandbox.Declare(origin.AllowedHosts(c.after)),
+				inner.Sandbox.MoveSubnets(), outer.Sandbox.MoveSubnets())
+			if err != nil {
 				return err
 			}
 			control, own := c.newSide(inner, before.ref, c.control()), c.newSide(outer, c.Ref, workingTree)

@@ -40,6 +40,18 @@ func (c *Client) CreateNetwork(ctx context.Context, spec engine.NetworkSpec) (en
 	return out, nil
 }
 
+// Subnets returns the subnets of all networks.
+func (c *Client) Subnets(ctx context.Context) (subnets []netip.Prefix, err error) {
+	list, err := c.api.NetworkList(ctx, client.NetworkListOptions{})
+	if err != nil {
+		return nil, c.wrap(err, "list networks")
+	}
+	for _, n := range list.Items {
+		subnets = append(subnets, networkOf(n.Network).Subnets...)
+	}
+	return subnets, nil
+}
+
 // adviseOnNetwork adds the cause and the next step if the addresses for a network are not free.
 func (c *Client) adviseOnNetwork(err error) error {
 	if strings.Contains(err.Error(), "overlaps with") {

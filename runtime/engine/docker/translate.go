@@ -58,6 +58,9 @@ func createOptions(spec engine.ContainerSpec) (client.ContainerCreateOptions, []
 	if host.RestartPolicy, err = restartPolicy(s); err != nil {
 		return client.ContainerCreateOptions{}, nil, err
 	}
+	if extension.Has(s, extension.Supervised) {
+		moveRestartPolicy(config, host)
+	}
 	if config.ExposedPorts, host.PortBindings, err = ports(s); err != nil {
 		return client.ContainerCreateOptions{}, nil, err
 	}
