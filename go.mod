@@ -19,6 +19,7 @@ require (
 	github.com/clipperhouse/displaywidth v0.12.0
 	github.com/compose-spec/compose-go/v2 v2.18.0
 	github.com/containerd/errdefs v1.0.0
+	github.com/coregx/ahocorasick v0.3.1
 	github.com/creack/pty v1.1.25
 	github.com/distribution/reference v0.7.0
 	github.com/docker/cli v29.10.2+incompatible

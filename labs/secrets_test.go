@@ -2,8 +2,10 @@ package labs_test
 
 import (
 	"cmp"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -19,6 +21,8 @@ type secretCase struct {
 	Dotenv      string            `yaml:"dotenv"`   // the text of .env
 	EnvFile     string            `yaml:"env_file"` // the text of the service's env_file
 	Secret      string            `yaml:"secret"`   // the text of a Compose secret
+	Configs     map[string]string `yaml:"configs"`  // the texts of Compose configs, by the names of their files
+	Mounted     map[string]string `yaml:"mounted"`  // the texts of files in a mounted folder, by their names
 	Shell       map[string]string `yaml:"shell"`    // the user's own variables
 	Environment map[string]string `yaml:"environment"`
 	Command     []string          `yaml:"command"`
@@ -29,6 +33,7 @@ type secretCase struct {
 	// Want is the filtered Line. Instead, Hidden can list what it must not contain. Without both, Line must not change.
 	Want   string   `yaml:"want"`
 	Hidden []string `yaml:"hidden"`
+	Kept   []string `yaml:"kept"` // with Hidden: what it must still contain
 }
 
 func (c secretCase) open(t *testing.T) *labs.Lab {
@@ -41,11 +46,20 @@ func (c secretCase) open(t *testing.T) *labs.Lab {
 
 	web := map[string]any{
 		"image": cmp.Or(c.Image, "ddsctl/python"), "environment": c.Environment, "command": c.Command,
-		"env_file": "web.env", "secrets": []string{"s"},
+		"env_file": "web.env", "secrets": []string{"s"}, "volumes": []string{"./app:/app"},
 	}
 	files := map[string]string{".env": c.Dotenv, "web.env": c.EnvFile, "secret.txt": c.Secret}
+	for name, text := range c.Mounted {
+		files[filepath.Join("app", name)] = text
+	}
+	configs := map[string]any{}
+	for name, text := range c.Configs {
+		files[name], configs[name] = text, map[string]string{"file": name}
+	}
+	web["configs"] = append([]string{}, slices.Sorted(maps.Keys(configs))...)
+
 	files["compose.yaml"] = encoded(map[string]any{
-		"name": "shop", "services": map[string]any{"web": web},
+		"name": "shop", "services": map[string]any{"web": web}, "configs": configs,
 		"secrets": map[string]any{"s": map[string]string{"file": "secret.txt"}},
 	})
 	if c.Workload != nil {
@@ -54,6 +68,7 @@ func (c secretCase) open(t *testing.T) *labs.Lab {
 	}
 
 	dir := t.TempDir()
+	require.NoError(t, os.Mkdir(filepath.Join(dir, "app"), 0o700))
 	for name, text := range files {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
@@ -88,6 +103,9 @@ func TestTheFilterHidesAProjectsSecretsAndNothingElse(t *testing.T) {
 				for _, secret := range c.Hidden {
 					require.Contains(t, c.Line, secret)
 					require.NotContains(t, got, secret)
+				}
+				for _, text := range c.Kept {
+					require.Contains(t, got, text)
 				}
 				require.Equal(t, got, secrets.Text(got), "a text may pass the filter twice")
 			})

@@ -88,7 +88,85 @@
   environment: {MARIADB_PASSWORD: lab}
   line: "the lab is available: app:lab@tcp(db)/shop, with password: lab"
   want: "the lab is available: app:xxxxx@tcp(db)/shop, with password: xxxxx"
+- name: a key in the user name of a workload's URL
+  workload: {target: "http://sk_test_marigold:@web:8000/"}
+  line: sk_test_marigold sent c2tfdGVzdF9tYXJpZ29sZDo=
+  want: xxxxx sent xxxxx
+- name: a key in the user name of a variable's URL
+  environment: {MAIL: "https://key-larkspur@mail.example.org/", DESK: "https://wintergreen:X@desk.example.org/"}
+  line: key-larkspur and wintergreen were refused
+  want: xxxxx and xxxxx were refused
+- name: keys in user names that ddsctl does not know
+  line: http://k1:@a/ https://k2@b https://k3:x-oauth-basic@c/ redis://9d41f7b2c6e0483aa5b8@d http://bob@e.org:pw@f/
+  want: http://xxxxx:@a/ https://xxxxx@b https://xxxxx:xxxxx@c/ redis://xxxxx@d http://bob@e.org:xxxxx@f/
+- name: configs in common formats
+  configs:
+    app.yaml: |
+      db:
+        password: aster-one # for staging
+        token: |
+          aster-two
+      env:
+        - name: SMTP_PASSWORD
+          value: aster-three
+      payments: pay_live_4eC39HqLyjWDarjtT1zdp7dc
+      queue: amqp://shop:aster-four@queue/
+    app.ini: "[db]\npassword = aster five\n"
+    app.toml: 'api_key = "aster\"six" # rotated'
+    app.json: '[{"db": {"password": "aster-seven"}}]'
+    app.xml: <db><password>aster&amp;eight</password><property name="secret" value="aster-nine"/></db>
+    redis.conf: "port 6379\nrequirepass asterten\n"
+    nginx.conf: proxy_set_header Authorization "Bearer aster-eleven";
+    init.sql: CREATE USER shop IDENTIFIED BY 'aster-twelve';
+    settings.py: SECRET_KEY = "aster-thirteen"
+    db_password: "asterfourteen\n"
+    tls.pem: "-----BEGIN PRIVATE KEY-----\nasterfifteen/q8Zr\n-----END PRIVATE KEY-----\n"
+  line: |-
+    aster-one aster-two aster-three pay_live_4eC39HqLyjWDarjtT1zdp7dc aster-four aster five aster"six aster-seven
+    aster&eight aster-nine asterten aster-eleven aster-twelve aster-thirteen asterfourteen asterfifteen/q8Zr
+  want: |-
+    xxxxx xxxxx xxxxx xxxxx xxxxx xxxxx xxxxx xxxxx
+    xxxxx xxxxx xxxxx xxxxx xxxxx xxxxx xxxxx xxxxx
+- name: the password of a config in base64
+  configs: {app.conf: "password=plum-Tiger-4471\n"}
+  line: sent c2hvcDpwbHVtLVRpZ2VyLTQ0NzE=
+  want: sent xxxxx
+- name: mounted files of variables
+  mounted: {.env.local: "export API_TOKEN='larkspur'\nREGION=frankfurt\n", production.env: DB_PASS=marigold}
+  line: larkspur and marigold in frankfurt
+  want: xxxxx and xxxxx in frankfurt
+- name: hexadecimal
+  environment: {PASSWORD: sunshine}
+  line: '\x73756e7368696e65 a73756E7368696E65 <Buffer 61 73 75 6e 73 68 69 6e 65> 73:75:6e:73:68:69:6e:65 73756e736869'
+  want: '\xxxxxx axxxxx <Buffer 61 xxxxx> xxxxx 73756e736869'
+- name: colour codes around and inside a secret
+  environment: {PASSWORD: sunshine}
+  line: "\e[1msunshine\e[0m, as\e[1;31msunshine\e[0m, sun\e[01m\e[Kshine, \\u001b[1msunshine\\u001b[0m"
+  want: "\e[1mxxxxx\e[0m, as\e[1;31mxxxxx\e[0m, xxxxx, \\u001b[1mxxxxx\\u001b[0m"
+- name: colour codes between a name and its value
+  line: "\e[36mpassword\e[0m=\e[1mhunter2\e[0m \e[36muser\e[0m=bob"
+  want: "\e[36mpassword\e[0m=\e[1mxxxxx\e[0m \e[36muser\e[0m=bob"
+- name: a token that is cut off before its dot
+  environment: {TOKEN: eyJhbGciOi.eyJzdWIi.c2lnbmVk}
+  line: got eyJhbGciOi.eyJzdWIi... instead
+  want: got xxxxx.. instead
 
+- name: ordinary user names in URLs
+  environment: {REPOSITORY: "https://deployer@git.example.org/shop"}
+  line: deployer uses postgres://shop_reporting_user@db/ mysql://root:@db/ ssh://git@host http://web?to=bob@example.org
+- name: the rest of a config
+  configs:
+    nginx.conf: |
+      # the token expires quickly
+      proxy_pass http://backend;
+      fastcgi_pass php:9000;
+      proxy_set_header Authorization $http_authorization;
+    app.yaml: "auth:\n  provider: keycloak\n  token_ttl: 360000\npassword: ${DB_PASSWORD}\nlevel: verbose\n"
+    app.py: token = request.headers.get(name); store("session:" + user, "open")
+    haproxy.cfg: "balance hash req.cook(session)\nhash-type consistent\n"
+  line: |-
+    quickly http://backend php:9000 $http_authorization keycloak provider 360000 verbose
+    request.headers.get(name) + user, hash-type
 - name: ports, switches and durations
   environment: {PORT: "8000", USE_TOKEN: "true", AUTH: disabled, TOKEN_TTL: "360000", SESSION: 30m, SECRET_PORT: "15432"}
   line: listening on 8000 and 15432, true, disabled, 360000, 30m

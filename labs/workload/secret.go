@@ -67,7 +67,7 @@ func (s Spec) AddSecrets(to *redact.Filter) {
 	})
 
 	for _, address := range expanded.Target {
-		if t, err := ParseTarget(address); err == nil && t.Password != "" {
+		if t, err := ParseTarget(address); err == nil && t.User+t.Password != "" {
 			to.AddSecret(base64.StdEncoding.EncodeToString([]byte(t.User + ":" + t.Password)))
 			to.AddPublic(string(t.Protocol))
 			to.AddSetting("url", address)

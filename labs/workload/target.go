@@ -173,12 +173,18 @@ func (t Target) AsksForTLS() bool {
 	}
 }
 
-// Redacted returns the target's URL without its password and the credentials in its query.
+// Redacted returns the target's URL without its password, a key in its user name, and the credentials in its query.
 func (t Target) Redacted() string {
 	head, host, tail := aroundHost(t.URL)
-	if scheme, user, _ := strings.Cut(head, "://"); strings.Contains(user, ":") {
-		user, password, _ := strings.Cut(strings.TrimSuffix(user, "@"), ":")
-		head = scheme + "://" + user + ":" + redact.RewriteValue("password", password, masked) + "@"
+	if scheme, info, _ := strings.Cut(head, "://"); info != "" {
+		user, password, hasColon := strings.Cut(strings.TrimSuffix(info, "@"), ":")
+		if redact.IsKey(scheme, user, password) {
+			user = redact.RewriteValue("key", user, masked)
+		}
+		if hasColon {
+			user += ":" + redact.RewriteValue("password", password, masked)
+		}
+		head = scheme + "://" + user + "@"
 	}
 	return head + host + redact.Rewrite(tail, masked)
 }

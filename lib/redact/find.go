@@ -2,174 +2,149 @@ package redact
 
 import (
 	"encoding/base64"
-	"html"
-	"regexp"
-	"strconv"
-	"strings"
-	"unicode/utf16"
+	"encoding/hex"
+	"slices"
 )
 
-const (
-	// startSize is the length of the shortest secret that is searched for.
-	startSize = 4
-	// maxLayers is how many encodings may lie on top of each other, as for a URL in JSON.
-	maxLayers = 2
-)
+// This file finds the known secrets in their encodings.
 
-// encoding is a way to escape characters. Programs differ in which ones they escape, so the text is decoded instead of
-// the secret encoded.
-type encoding struct {
-	sign   string // starts each escape
-	escape *regexp.Regexp
-	decode func(escape string) string
-}
-
-var (
-	encodings = []encoding{
-		{"%", regexp.MustCompile(`%[[:xdigit:]]{2}`), decodePercent},
-		{"+", regexp.MustCompile(`\+`), func(string) string { return " " }},
-		{"&", regexp.MustCompile(`&#?\w{2,8};`), html.UnescapeString},
-		{`\`, slashEscape, decodeSlash},
-	}
-	slashEscape = regexp.MustCompile(`\\(u[dD][89abAB]..\\u[[:xdigit:]]{4}|u[[:xdigit:]]{4}|x[[:xdigit:]]{2}|.)`)
-	base64Run   = regexp.MustCompile(`[\w+/-]{8,}={0,2}`)
-	urlSafe     = strings.NewReplacer("-", "+", "_", "/")
-)
-
-func decodePercent(escape string) string {
-	code, _ := strconv.ParseUint(escape[1:], 16, 8) // the pattern has checked it
-	return string([]byte{byte(code)})
-}
-
-// decodeSlash decodes an escape of JSON, of a shell, or of a quoted string in most languages.
-func decodeSlash(escape string) string {
-	const pairSize = len(`\ud83d\ude00`)
-	if len(escape) == pairSize {
-		high, _ := strconv.ParseUint(escape[2:6], 16, 16)
-		low, _ := strconv.ParseUint(escape[8:], 16, 16)
-		return string(utf16.DecodeRune(rune(high), rune(low)))
-	}
-	if text, err := strconv.Unquote(`"` + escape + `"`); err == nil {
-		return text
-	}
-	return escape[1:]
-}
-
-// undo decodes a text. origin has the offset in the text for each byte of the result, and for its end.
-func (e encoding) undo(text string) (decoded string, origin []int) {
-	var out strings.Builder
-	done := 0
-	copyUpTo := func(end int) {
-		out.WriteString(text[done:end])
-		for ; done < end; done++ {
-			origin = append(origin, done)
-		}
-	}
-
-	for _, at := range e.escape.FindAllStringIndex(text, -1) {
-		copyUpTo(at[0])
-		plain := e.decode(text[at[0]:at[1]])
-		out.WriteString(plain)
-		for range len(plain) {
-			origin = append(origin, at[0])
-		}
-		done = at[1]
-	}
-	copyUpTo(len(text))
-	return out.String(), append(origin, len(text))
-}
+// maxLayers is how many escapings may lie on top of each other, as for a URL in JSON.
+const maxLayers = 2
 
 // find returns the places of the known secrets.
 func (f *Filter) find(text string) []span {
-	if f == nil {
+	x := f.currentIndex()
+	if x == nil {
 		return nil
 	}
 
-	f.mu.RLock()
-	defer f.mu.RUnlock()
-	if len(f.byStart) == 0 {
-		return nil
-	}
-	return f.findEncoded(text, maxLayers)
+	s := finder{index: x}
+	return s.inLayer(view{text: text}, 0)
 }
 
-func (f *Filter) findEncoded(text string, layers int) []span {
-	found := f.findPlain(text)
-	if layers == 0 {
+// finder searches one text.
+type finder struct {
+	*index
+
+	searched        []string // the views so far; most escapings give the same view in either order
+	digits, decoded []byte   // buffers
+}
+
+// inLayer searches a view that is the result of undoing some layers of escapes, and the layers below it.
+func (s *finder) inLayer(v view, layers int) []span {
+	found := s.search([]byte(v.text), wholeWords)
+	if layers == maxLayers {
 		return found
 	}
+	found = append(found, s.inBase64(v)...)
+	found = append(found, s.inHex(v)...)
 
-	for _, e := range encodings {
-		if !strings.Contains(text, e.sign) {
+	for _, e := range escapings {
+		if e.sign == formSpace.sign && !s.hasSpace {
 			continue
 		}
-		if decoded, origin := e.undo(text); decoded != text {
-			for _, s := range f.findEncoded(decoded, layers-1) {
-				found = append(found, span{origin[s.start], origin[s.end]})
-			}
+		below := e.undo(v.text)
+		if len(below.edits) == 0 {
+			continue
 		}
-	}
 
-	for _, at := range base64Run.FindAllStringIndex(text, -1) {
-		if run := (span{at[0], at[1]}); f.isInBase64(run.of(text)) {
-			found = append(found, run)
+		if layers+1 == maxLayers {
+			if slices.Contains(s.searched, below.text) {
+				continue
+			}
+			s.searched = append(s.searched, below.text)
+		}
+		for _, at := range s.inLayer(below, layers+1) {
+			found = append(found, below.original(at))
 		}
 	}
 	return found
 }
 
-// isInBase64 reports whether a secret is encoded somewhere in a run of base64 digits.
-func (f *Filter) isInBase64(run string) bool {
+// isNew reports whether a part of a view was not searched in the layer above.
+func isNew(v view, part span) bool { return len(v.edits) == 0 || v.touches(part) }
+
+var (
+	base64Digits = charsetOf(lower + upper + digits + "+/-_")
+	padding      = charsetOf("=")
+)
+
+// inBase64 returns the runs of base64 digits that have a secret somewhere.
+func (s *finder) inBase64(v view) (found []span) {
+	const shortest, maxPadding = 8, 2
+	for run := range base64Digits.runs(v.text, shortest) {
+		padded := span{run.start, min(padding.skip(v.text, run.end), run.end+maxPadding)}
+		if isNew(v, padded) && s.isInBase64(run.of(v.text)) {
+			found = append(found, padded)
+		}
+	}
+	return found
+}
+
+func (s *finder) isInBase64(run string) bool {
+	s.digits = append(s.digits[:0], run...)
+	for i, digit := range s.digits { // the alphabet for URLs
+		switch digit {
+		case '-':
+			s.digits[i] = '+'
+		case '_':
+			s.digits[i] = '/'
+		}
+	}
+
 	const groupSize = 4
-	run = urlSafe.Replace(strings.TrimRight(run, "="))
 	for skipped := range groupSize {
-		decoded, _ := base64.RawStdEncoding.DecodeString(run[skipped:]) // returns what precedes an incomplete group
-		if len(f.findPlain(string(decoded))) > 0 {
+		// With an error, it returns what precedes the incomplete group.
+		s.decoded, _ = base64.RawStdEncoding.AppendDecode(s.decoded[:0], s.digits[skipped:])
+		if len(s.search(s.decoded, wholeWords)) > 0 {
 			return true
 		}
 	}
 	return false
 }
 
-func (f *Filter) findPlain(text string) (found []span) {
-	for i := 0; i+startSize <= len(text); i++ {
-		for _, secret := range f.byStart[text[i:i+startSize]] {
-			size := startSize
-			for size < len(secret) && i+size < len(text) && text[i+size] == secret[size] {
-				size++
-			}
-			if at := (span{i, i + size}); f.isSecretAt(text, at, secret) {
-				found = append(found, at)
-			}
+var spacedHex = charsetOf(digits + "abcdefABCDEF :")
+
+// inHex returns the places of secrets in hexadecimal: 706c756d, 70 6c 75 6d or 70:6C:75:6D.
+func (s *finder) inHex(v view) (found []span) {
+	for run := range spacedHex.runs(v.text, hex.EncodedLen(minSize)) {
+		if isNew(v, run) {
+			found = append(found, s.inHexRun(v.text, run)...)
 		}
 	}
 	return found
 }
 
-// isSecretAt reports whether a part of a text, which is a secret or its start, is not there by chance.
-func (f *Filter) isSecretAt(text string, at span, secret string) bool {
-	switch {
-	case f.public[strings.ToLower(at.of(text))]:
-		return false
-	case at.of(text) != secret:
-		return isCutOff(at.of(text), text[at.end:])
-	case isWord(secret):
-		return !isAlphanumericAt(text, at.start-1) && !isAlphanumericAt(text, at.end)
+func (s *finder) inHexRun(text string, run span) (found []span) {
+	s.digits = s.digits[:0]
+	for i := run.start; i < run.end; i++ {
+		if hexadecimal[text[i]] {
+			s.digits = append(s.digits, text[i])
+		}
 	}
-	return true
-}
-
-// isCutOff reports whether the start of a secret, which rest follows, is what a length limit has left of it.
-func isCutOff(start, rest string) bool {
-	const beforeEllipsis, beforeEnd = 6, 8 // the shortest starts that count
-	if strings.HasPrefix(rest, "...") || strings.HasPrefix(rest, "…") {
-		return len(start) >= beforeEllipsis
+	if len(s.digits) < hex.EncodedLen(minSize) {
+		return nil
 	}
 
-	ends := rest == "" || strings.ContainsAny(rest[:1], "\r\n\"'`")
-	return ends && len(start) >= beforeEnd && strings.ContainsAny(start, digits)
-}
+	for skipped := range 2 {
+		s.decoded, _ = hex.AppendDecode(s.decoded[:0], s.digits[skipped:]) // an odd digit is left over
+		// A run can begin or end with the letters of another word, so the neighbours of a secret mean nothing.
+		for _, at := range s.search(s.decoded, anywhere) {
+			found = append(found, span{skipped + 2*at.start, skipped + 2*at.end})
+		}
+	}
+	if found == nil {
+		return nil
+	}
 
-func isAlphanumericAt(text string, i int) bool {
-	return i >= 0 && i < len(text) && strings.IndexByte(lower+upper+digits, text[i]) >= 0
+	var offsets []int // of the digits
+	for i := run.start; i < run.end; i++ {
+		if hexadecimal[text[i]] {
+			offsets = append(offsets, i)
+		}
+	}
+	for i, at := range found {
+		found[i] = span{offsets[at.start], offsets[at.end-1] + 1}
+	}
+	return found
 }

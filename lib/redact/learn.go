@@ -33,7 +33,7 @@ func (f *Filter) AddSecret(value string) {
 }
 
 // AddPrivate adds a value that is hidden even if it is ordinary text, unless it has fewer than four characters.
-func (f *Filter) AddPrivate(value string) { f.add(value, len(value) >= startSize) }
+func (f *Filter) AddPrivate(value string) { f.add(value, len(value) >= minSize) }
 
 func (f *Filter) add(value string, isSearched bool) {
 	if value == "" || value == Mask {
@@ -43,10 +43,10 @@ func (f *Filter) add(value string, isSearched bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.secrets == nil {
-		f.secrets, f.byStart = map[string]bool{}, map[string][]string{}
+		f.secrets = map[string]bool{}
 	}
 	if isSearched && !f.secrets[value] {
-		f.byStart[value[:startSize]] = append(f.byStart[value[:startSize]], value)
+		f.index = nil
 	}
 	f.secrets[value] = f.secrets[value] || isSearched
 }
@@ -71,12 +71,16 @@ func (f *Filter) AddPublic(names ...string) {
 		f.public = map[string]bool{}
 	}
 
+	known := len(f.public)
 	for _, name := range names {
 		name = strings.ToLower(name)
 		f.public[name] = true
 		for word := range strings.FieldsFuncSeq(name, func(r rune) bool { return strings.ContainsRune("-_.", r) }) {
 			f.public[word] = true
 		}
+	}
+	if len(f.public) > known {
+		f.index = nil
 	}
 }
 
@@ -91,7 +95,7 @@ func (f *Filter) AddSetting(name, value string) {
 	case IsSecretName(name) && strings.Contains(value, "\n"):
 		f.AddFile(value)
 		return
-	case IsSecretName(name):
+	case IsSecretName(name), strings.EqualFold(name, "key") && len(value) >= longKey:
 		f.addCredential(name, value)
 	case endsWithOneOf(name, publicNames) && !structured.MatchString(value):
 		if len(generatedIn(value)) == 0 { // a generated name can also be sent as a token
@@ -148,31 +152,37 @@ func (f *Filter) addURL(value string) {
 		f.AddSecret(found[2])
 		f.AddPublic(found[3])
 	}
-	if isWord(found[1]) {
+	scheme, _, _ := strings.Cut(value, "://")
+	if isWord(found[1]) && !IsKey(scheme, found[1], found[2]) {
 		f.AddPublic(found[1])
 	}
 }
 
 // AddCommand adds the credentials in a command line or a similar text.
 func (f *Filter) AddCommand(line string) {
-	add := func(value string) {
-		if !strings.HasPrefix(value, "$") { // a shell replaces it
-			f.AddSecret(value)
-		}
-	}
-
-	for _, c := range credentialsIn(line) {
-		if !c.isProse(line) {
-			add(c.of(line))
-		}
-	}
+	f.addPlaced(line)
 	for _, at := range option.FindAllStringSubmatchIndex(line, -1) {
 		if IsSecretName(line[at[2]:at[3]]) {
-			add(lastGroup(at).of(line))
+			f.addUnlessVariable(lastGroup(at).of(line))
 		}
 	}
 	for _, at := range shortOption.FindAllStringSubmatchIndex(line, -1) {
-		add(lastGroup(at).of(line))
+		f.addUnlessVariable(lastGroup(at).of(line))
+	}
+}
+
+// addPlaced adds the values in the places of credentials.
+func (f *Filter) addPlaced(text string) {
+	for _, c := range credentialsIn(text) {
+		if !c.isProse(text) && !c.mayBeName {
+			f.addUnlessVariable(c.of(text))
+		}
+	}
+}
+
+func (f *Filter) addUnlessVariable(value string) {
+	if !strings.HasPrefix(value, "$") { // a shell replaces it
+		f.AddSecret(value)
 	}
 }
 

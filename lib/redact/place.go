@@ -9,27 +9,16 @@ import (
 	"github.com/ddsctl/ddsctl/lib/braces"
 )
 
-// This file recognizes credentials by their place in URLs, connection strings, forms, headers, JSON and YAML.
+// This file recognizes credentials by their place, whatever their value is.
 
 var (
-	// The last group of each of these is a password.
-	userInfo = regexp.MustCompile(`://[^\s/:@"']*:([^\s/"]*)@|[\w.-]+:([^\s"]+)@(?:tcp[46]?|unix)\(`)
-	bearer   = regexp.MustCompile(`(?i)\b(?:bearer|basic) +([\w.~+/-]*[\w~+/]=*)`)
+	schemes     = strings.Fields("bearer basic token digest apikey")
+	spaces      = charsetOf(" ")
+	bearerChars = charsetOf(lower + upper + digits + "_.~+/-")
 
-	assignment = regexp.MustCompile(`([\w.-]+)(\\?["'])?([ \t]*(?:=>|[=:])[ \t]*)`)
-	// These match the value after an assignment. Their last group is the value without quotes.
-	quoted     = regexp.MustCompile(`^(?:\\"([^"\\\n]*)|"((?:[^"\\\n]|\\.)*)|'([^'\n]*))`)
-	cookieList = regexp.MustCompile(`^([^\s"';=]+=[^\s"';]*(?:; ?[^\s"';=]+=[^\s"';]*)*)`)
-	restOfLine = regexp.MustCompile(`^([^\r\n]*\S)`)
-	oneWord    = regexp.MustCompile(`^(` + schemes + `?[^\s&"']+)`)
-	nextField  = regexp.MustCompile(`[;,][\w ]+=|;\w+$`)
-
-	scheme  = regexp.MustCompile(`^` + schemes)
-	source  = regexp.MustCompile(`^(json|html|header|cookie)\.`) // where a workload captures a value
+	sources = strings.Fields("json html header cookie")          // where a workload captures a value, as in json.token
 	counter = regexp.MustCompile(`(?i)(token|session)=\d{1,5}$`) // such as a fencing token
 )
-
-const schemes = `(?:(?i:bearer|basic|token|digest|apikey) +)`
 
 // credential is a value in the place of a secret.
 type credential struct {
@@ -38,6 +27,10 @@ type credential struct {
 	name string
 	// mayBeProse is true if the place also fits a sentence, such as "token: expired".
 	mayBeProse bool
+	// mayBeName is true for a word in the place of a key, such as git in https://git@example.org. It is no secret
+	// elsewhere.
+	mayBeName bool
+	isQuoted  bool
 }
 
 // Rewrite replaces the credentials that it recognizes in a text by their place.
@@ -80,93 +73,52 @@ func (f *Filter) findByPlace(text string) (found []span) {
 	return found
 }
 
-func credentialsIn(text string) (found []credential) {
-	for _, at := range userInfo.FindAllStringSubmatchIndex(text, -1) {
-		found = append(found, partsOf(credential{span: lastGroup(at), name: "password"}, text)...)
-	}
-
-	for _, at := range assignment.FindAllStringSubmatchIndex(text, -1) {
-		if c, ok := assigned(text, at); ok {
-			found = append(found, partsOf(c, text)...)
-		}
-	}
-
-	for _, at := range bearer.FindAllStringSubmatchIndex(text, -1) {
-		found = append(found, credential{span: lastGroup(at), name: "authorization", mayBeProse: true})
+// findByPlaceInColour is like findByPlace for a text whose names and values may have colour codes between them.
+func (f *Filter) findByPlaceInColour(text string) (found []span) {
+	plain := colours.undo(text)
+	for _, at := range f.findByPlace(plain.text) {
+		found = append(found, plain.original(at))
 	}
 	return found
+}
+
+func credentialsIn(text string) []credential {
+	return slices.Concat(credentialsInURLs(text), assignedCredentials(text), bearerTokens(text))
+}
+
+// bearerTokens returns the words after Bearer and Basic.
+func bearerTokens(text string) (found []credential) {
+	for i := 0; i < len(text); i++ {
+		if (text[i] != 'b' && text[i] != 'B') || wordChars.hasAt(text, i-1) {
+			continue
+		}
+
+		start := i + schemeSize(text[i:])
+		if start == i {
+			continue
+		}
+		end := start + len(strings.TrimRight(text[start:bearerChars.skip(text, start)], ".-"))
+		if end > start {
+			at := span{start, padding.skip(text, end)}
+			found = append(found, credential{span: at, name: "authorization", mayBeProse: true})
+		}
+	}
+	return found
+}
+
+// schemeSize returns the length of a word such as Bearer at the start of a text, with the spaces after it, or 0.
+func schemeSize(text string) int {
+	for _, scheme := range schemes {
+		if spaces.hasAt(text, len(scheme)) && strings.EqualFold(text[:len(scheme)], scheme) {
+			return spaces.skip(text, len(scheme))
+		}
+	}
+	return 0
 }
 
 func lastGroup(at []int) span {
 	at = slices.DeleteFunc(at, func(i int) bool { return i < 0 })
 	return span{at[len(at)-2], at[len(at)-1]}
-}
-
-// longKey is the length from which the value of a field called key is not that of a key-value store.
-const longKey = 20
-
-// assigned returns the value after a match of assignment, if its name is that of a credential.
-func assigned(text string, at []int) (c credential, ok bool) {
-	name, sign, rest := text[at[2]:at[3]], text[at[6]:at[7]], text[at[1]:]
-	isKey := strings.HasSuffix(strings.ToLower(name), "key")
-	if !isKey && !IsSecretName(name) {
-		return c, false
-	}
-
-	hasQuotedName := at[4] >= 0
-	startsLine := strings.Trim(text[strings.LastIndexByte(text[:at[0]], '\n')+1:at[0]], " \t-") == ""
-	pattern := oneWord
-	switch lowerName := strings.ToLower(name); {
-	case quoted.MatchString(rest) && (sign != "=" || !closesQuote(rest)):
-		pattern = quoted
-	case hasQuotedName, sign == ":", !startsValue(rest, sign): // a number in JSON, or a host with its port
-		return c, false
-	case strings.Contains(lowerName, "cookie") && cookieList.MatchString(rest):
-		pattern = cookieList
-	case startsLine && sign != "=" && strings.Contains(lowerName, "passw"):
-		pattern = restOfLine
-	default:
-		c.mayBeProse = sign != "=" && !scheme.MatchString(rest)
-	}
-
-	found := pattern.FindStringSubmatchIndex(rest)
-	if found == nil {
-		return c, false
-	}
-	in := lastGroup(found)
-	value := in.of(rest)
-	if pattern == oneWord {
-		value = withoutPunctuation(value)
-	}
-
-	c.name, c.span = name, span{at[1] + in.start, at[1] + in.start + len(value)}
-	isLongKey := len(value) >= longKey && (name == "key" || !uuid.MatchString(value) && isRandom(value))
-	return c, IsSecretName(name) || isLongKey
-}
-
-// closesQuote reports whether the quote at the start of a text ends an outer string, as in "/login?token=".
-func closesQuote(rest string) bool { return len(rest) < 2 || strings.ContainsAny(rest[1:2], " ,}\n") }
-
-// startsValue reports whether a text starts with a value, and not with the syntax of YAML or the rest of ==.
-func startsValue(rest, sign string) bool {
-	switch {
-	case rest == "" || rest[0] == '=':
-		return false
-	case strings.Contains(sign, ":"):
-		return !strings.ContainsAny(rest[:1], "{[&*|>#")
-	}
-	return true
-}
-
-// withoutPunctuation removes what follows a value without a space.
-func withoutPunctuation(value string) string {
-	if at := nextField.FindStringIndex(value); at != nil {
-		value = value[:at[0]]
-	}
-	if braces.Filled.MatchString(value) {
-		return value
-	}
-	return strings.TrimRight(value, `,;:.\)]}`+"`")
 }
 
 // partsOf returns the secret parts of a credential. A variable or a placeholder is none.
@@ -175,7 +127,7 @@ func partsOf(c credential, text string) (parts []credential) {
 	if strings.Contains(strings.ToLower(c.name), "cookie") && strings.Contains(value, "=") {
 		start := c.start
 		for cookie := range strings.SplitSeq(value, ";") {
-			if key, content, _ := strings.Cut(cookie, "="); content != "" && !braces.Filled.MatchString(content) {
+			if key, content, _ := strings.Cut(cookie, "="); content != "" && !hasPlaceholder(content) {
 				at := span{start + len(key) + 1, start + len(cookie)}
 				parts = append(parts, credential{span: at, name: "cookie_" + strings.TrimSpace(key)})
 			}
@@ -184,10 +136,25 @@ func partsOf(c credential, text string) (parts []credential) {
 		return parts
 	}
 
-	c.start += len(scheme.FindString(value))
-	isReference := braces.Filled.MatchString(value) || source.MatchString(value)
-	if c.start == c.end || isReference || counter.MatchString(c.name+"="+value) {
+	c.start += schemeSize(value)
+	source, _, hasDot := strings.Cut(value, ".")
+	isReference := hasPlaceholder(value) || (hasDot && slices.Contains(sources, source))
+	if c.start == c.end || isReference || isCounter(c.name, value) {
 		return nil
 	}
 	return []credential{c}
+}
+
+func isCounter(name, value string) bool {
+	const longest = len("session=12345")
+	if !decimal.hasAt(value, len(value)-1) {
+		return false
+	}
+
+	text := name + "=" + value
+	return counter.MatchString(text[max(0, len(text)-longest):])
+}
+
+func hasPlaceholder(value string) bool {
+	return strings.Contains(value, "{") && braces.Filled.MatchString(value)
 }

@@ -10,6 +10,7 @@ package redact
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -21,15 +22,56 @@ const Mask = "xxxxx"
 // Filter hides secrets. The zero value and nil know no values. It is safe for concurrent use.
 type Filter struct {
 	mu      sync.RWMutex
-	secrets map[string]bool
-	byStart map[string][]string // the secrets that are searched for, by their first startSize bytes
-	public  map[string]bool     // names that any report shows, in lower case
+	secrets map[string]bool // true for those that are searched for, false for those that are also ordinary text
+	public  map[string]bool // names that any report shows, in lower case
+	index   *index          // nil until the next search after a change
+}
+
+// Join returns a filter that hides, in one pass, whatever one of some filters hides now.
+func Join(filters ...*Filter) *Filter {
+	joined := &Filter{}
+	for i, f := range filters {
+		f.mu.RLock()
+		for value, isSearched := range f.secrets {
+			joined.add(value, isSearched && !f.public[strings.ToLower(value)])
+		}
+		if i == 0 {
+			joined.public = maps.Clone(f.public)
+		}
+		maps.DeleteFunc(joined.public, func(name string, _ bool) bool { return !f.public[name] })
+		f.mu.RUnlock()
+	}
+	return joined
+}
+
+// currentIndex returns the index of the secrets that are searched for, or nil if there are none.
+func (f *Filter) currentIndex() *index {
+	if f == nil {
+		return nil
+	}
+
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.index != nil {
+		return f.index
+	}
+
+	var searched []string
+	for value, isSearched := range f.secrets {
+		if isSearched {
+			searched = append(searched, value)
+		}
+	}
+	if searched != nil {
+		f.index = newIndex(searched, maps.Clone(f.public))
+	}
+	return f.index
 }
 
 // Text returns a text without the known secrets, and without anything else that stands in the place of a credential.
 // Use it for free text, such as a log line.
 func (f *Filter) Text(text string) string {
-	return replace(text, slices.Concat(f.find(text), f.findByPlace(text)))
+	return replace(text, slices.Concat(f.find(text), f.findByPlaceInColour(text)))
 }
 
 // Values returns a text without the known secrets, and changes nothing else. Use it for text that is also data, such

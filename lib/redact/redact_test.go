@@ -46,6 +46,36 @@ func TestAWriterFindsASecretThatArrivesInParts(t *testing.T) {
 	}
 }
 
+func TestASecretThatStartsAnotherIsFoundOnItsOwn(t *testing.T) {
+	f := knowing("plum-T", "plum-Tiger", "plum-Tiger-4471", "plum-Tulip")
+	require.Equal(t, "xxxxx xxxxx-44 xxxxxu xxxxx plum-", f.Values("plum-Tiger-4471 plum-Tiger-44 plum-Tu plum-T plum-"))
+}
+
+func TestAFilterGoesOnLearningAfterASearch(t *testing.T) {
+	f := knowing("marigold")
+	require.Equal(t, "xxxxx larkspur", f.Values("marigold larkspur"))
+	f.AddSecret("larkspur")
+	require.Equal(t, "xxxxx xxxxx", f.Values("marigold larkspur"))
+	f.AddPublic("marigold")
+	require.Equal(t, "marigold xxxxx", f.Values("marigold larkspur"))
+}
+
+func TestJoinedFiltersHideWhatEachOfThemHides(t *testing.T) {
+	first, second := knowing("marigold", "postgres"), knowing("larkspur")
+	first.AddPublic("postgres", "larkspur")
+	second.AddPublic("marigold")
+
+	require.Equal(t, "xxxxx xxxxx postgres", redact.Join(first, second).Values("marigold larkspur postgres"))
+}
+
+func TestOnlyNamedCredentialsCountInALargeFileOfData(t *testing.T) {
+	var f redact.Filter
+	keys := randomKeys(20_000)
+	f.AddConfig("orders.txt", strings.Join(keys, "\n")+"\npassword=marigold")
+
+	require.Equal(t, "xxxxx "+keys[0], f.Values("marigold "+keys[0]))
+}
+
 func TestAFilteredErrorKeepsItsCause(t *testing.T) {
 	f := knowing("plum-Tiger-4471")
 	err := f.Error(fmt.Errorf("send plum-Tiger-4471: %w", io.EOF))
@@ -58,11 +88,13 @@ func TestAFilteredErrorKeepsItsCause(t *testing.T) {
 func FuzzASecretIsHiddenInAnyText(f *testing.F) {
 	f.Add(`{"password": "a\\`, `%zz &#x; \u12 Cookie: a=; token='`)
 	f.Add("://:@ a:b@tcp(", "\xff\\\xff\\ud83dzz secret: ")
+	f.Add("an indented line:\n          ", " : : : : : \x1b[")
 	f.Fuzz(func(t *testing.T, before, after string) {
 		const secret = "plum-Tiger-4471"
 		filter := knowing(secret)
 		filter.AddSetting("PASSWORD", before)
 		filter.AddFile(after)
+		filter.AddConfig("app.conf", before+after)
 
 		require.NotContains(t, filter.Text(before+secret+after), secret)
 	})

@@ -40,7 +40,7 @@ func isOrdinary(value string) bool {
 	case filePath.MatchString(value):
 		return len(generatedIn(value)) == 0
 	}
-	return len(value) < startSize || quantity.MatchString(value)
+	return len(value) < minSize || quantity.MatchString(value)
 }
 
 // looksLikePassword reports whether a value is one piece that mixes more kinds of characters than names do.

@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"os"
 	"path"
+	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/types"
@@ -32,15 +34,53 @@ func (s Spec) Secrets() *redact.Filter {
 
 	for _, service := range project.Services {
 		AddSecretsOf(service, secrets)
+		addOptions(service.Labels, secrets)
+		if service.Logging != nil {
+			addOptions(service.Logging.Options, secrets)
+		}
 	}
-	for _, config := range project.Configs {
-		secrets.AddSetting(config.Environment, project.Environment[config.Environment])
+	for _, volume := range project.Volumes {
+		addOptions(volume.DriverOpts, secrets)
+	}
+	addMountedVariables(project.Services, secrets)
+	for name, config := range project.Configs {
+		fromVariable := project.Environment[config.Environment]
+		secrets.AddSetting(config.Environment, fromVariable)
+
+		content := cmp.Or(string(s.Contents[ConfigKey(name)]), config.Content, fromVariable)
+		secrets.AddConfig(s.fileNameOf(name), content)
+		if !strings.ContainsAny(strings.TrimSpace(content), " \n") { // it may be nothing but a value
+			secrets.AddConfig(name, content)
+		}
 	}
 	for name, secret := range project.Secrets {
 		fromVariable := project.Environment[secret.Environment]
 		secrets.AddFile(cmp.Or(string(s.Contents[SecretKey(name)]), secret.Content, fromVariable))
 	}
 	return secrets
+}
+
+// addOptions adds the credentials among labels or the options of a driver. Their looks do not count, because many are
+// random names.
+func addOptions(options map[string]string, to *redact.Filter) {
+	for name, value := range options {
+		to.AddCommand(value)
+		if redact.IsSecretName(name) {
+			to.AddSetting(name, value)
+		}
+	}
+}
+
+// fileNameOf returns the name that says most about the format of a config.
+func (s Spec) fileNameOf(config string) string {
+	for _, name := range s.Project.ServiceNames() {
+		for _, use := range s.Project.Services[name].Configs {
+			if use.Source == config && use.Target != "" {
+				return use.Target
+			}
+		}
+	}
+	return cmp.Or(filepath.ToSlash(s.Project.Configs[config].File), config)
 }
 
 func contentsOf(configs types.Configs) (contents []string) {
@@ -76,6 +116,9 @@ func AddSecretsOf(service types.ServiceConfig, to *redact.Filter) {
 	commands := [][]string{service.Entrypoint, service.Command}
 	if service.HealthCheck != nil {
 		commands = append(commands, service.HealthCheck.Test)
+	}
+	for _, hook := range slices.Concat(service.PostStart, service.PreStop) {
+		commands = append(commands, hook.Command)
 	}
 	for _, words := range commands {
 		to.AddCommand(quote.Words(words...))

@@ -10,27 +10,10 @@ import (
 
 // secretsOf returns the secrets of a copy's own files and containers, and those of the working tree, whose workloads
 // it gets. lab is nil if the copy has not started.
-func (s *sideCopy) secretsOf(ctx context.Context, up *workspace.Ensured, lab *live.Lab) secrets {
-	all := secrets{up.Files.Secrets(), s.after.Secrets()}
+func (s *sideCopy) secretsOf(ctx context.Context, up *workspace.Ensured, lab *live.Lab) *redact.Filter {
+	all := []*redact.Filter{up.Files.Secrets(), s.after.Secrets()}
 	if lab != nil {
 		all = append(all, lab.Secrets(ctx))
 	}
-	return all
-}
-
-// secrets are the filters for everything that a side may know.
-type secrets []*redact.Filter
-
-func (s secrets) Text(text string) string {
-	for _, filter := range s {
-		text = filter.Text(text)
-	}
-	return text
-}
-
-func (s secrets) Values(text string) string {
-	for _, filter := range s {
-		text = filter.Values(text)
-	}
-	return text
+	return redact.Join(all...)
 }
