@@ -57,11 +57,8 @@ func runWithDefaults(t *testing.T, cmd *exec.Cmd, mode outputMode, hasSeenEnough
 	answered, interrupted := 0, false
 	attend(t, cmd, func() {
 		isLectureWaiting := strings.Contains(ansi.Strip(s.all()), "The lab is ready") // it sends no request yet
-		isDue := !interrupted && (hasSeenEnough() || isLectureWaiting)
 		switch {
-		case strings.HasSuffix(s.all(), ansi.RequestPrimaryDeviceAttributes):
-			// Unlike a real terminal, this one never answers, and the wait for its answer would take the keys.
-		case isDue:
+		case !interrupted && (hasSeenEnough() || isLectureWaiting):
 			interrupted = true
 			s.press(ctrlC)
 			if strings.Contains(s.all(), "students vote at") { // a lecture asks first

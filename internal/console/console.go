@@ -41,8 +41,6 @@ type Console struct {
 	failure  atomic.Pointer[error] // see FailAtEnd
 	waits    waits
 	silence  output.Silence
-	asked    sync.Once // for the background
-	dark     bool
 	lines    *bufio.Reader          // of Stdin; nil until a line is read
 	nextLine func() (string, error) // the read that is in progress, or nil
 }
@@ -99,15 +97,6 @@ func Terminal(w any) (*os.File, bool) {
 
 	f, ok := w.(*os.File)
 	return f, ok && term.IsTerminal(int(f.Fd()))
-}
-
-// Raw switches a terminal to raw mode, until restore is called.
-func Raw(terminal *os.File) (restore func(), err error) {
-	before, err := term.MakeRaw(int(terminal.Fd()))
-	if err != nil {
-		return nil, fmt.Errorf("switch the terminal to raw mode: %w", err)
-	}
-	return func() { _ = term.Restore(int(terminal.Fd()), before) }, nil // the terminal may be gone
 }
 
 // Color reports whether output to w is coloured: w is a terminal, and colours are not disabled (https://no-color.org).
@@ -239,11 +228,4 @@ func (c *Console) PaintErr(text string, style lipgloss.Style) string {
 		return text
 	}
 	return style.Render(text)
-}
-
-// FullScreen reports whether a command can take the whole terminal, and read keys.
-func (c *Console) FullScreen() bool {
-	_, reads := Terminal(c.Stdin)
-	_, shows := Terminal(c.Stdout)
-	return reads && shows && os.Getenv("TERM") != "dumb"
 }

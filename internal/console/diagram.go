@@ -52,9 +52,10 @@ func (c *Console) Table(table card.Table) string {
 	return strings.TrimSuffix(text.String(), "\n")
 }
 
-// look returns the theme for text on standard output.
+// look returns the theme for text on standard output. It does not ask the terminal for its background: the reply comes
+// among the keys, so reading it would take those that are meant for the shell, and would stop a background job.
 func (c *Console) look(color bool) theme.Options {
-	return theme.Options{Light: color && c.LightBackground(), NoColor: !color, ASCII: c.ASCII()}
+	return theme.Options{Neutral: true, NoColor: !color, ASCII: c.ASCII()}
 }
 
 // Encode returns a canvas as text, in the colours that the terminal on standard output has, or without any.

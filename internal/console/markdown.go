@@ -4,8 +4,6 @@ import (
 	"io"
 	"strings"
 
-	"charm.land/lipgloss/v2"
-
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/lib/draw/markdown"
 )
@@ -30,15 +28,4 @@ func (c *Console) Markdown(text string) error {
 	canvas := markdown.Canvas(markdown.Set(text, min(c.Width(c.Stdout), maxTextWidth)))
 	_, err := io.WriteString(c.Stdout, c.Encode(canvas, c.look(color), color)+"\n")
 	return err
-}
-
-// LightBackground asks the terminal for its background colour, and assumes a dark one if it does not answer. It asks
-// only once, because a terminal that does not answer costs seconds.
-func (c *Console) LightBackground() bool {
-	c.asked.Do(func() {
-		in, ok := Terminal(c.Stdin)
-		out, okOut := Terminal(c.Stdout)
-		c.dark = !ok || !okOut || lipgloss.HasDarkBackground(in, out)
-	})
-	return !c.dark
 }

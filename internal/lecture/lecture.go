@@ -122,6 +122,9 @@ func Give(ctx context.Context, ws *workspace.Workspace, o Options) (err error) {
 	if l, err = openLecture(ctx, all, o); err != nil {
 		return err
 	}
+	if err := console.RequireForeground(ws.Stdin); err != nil {
+		return err
+	}
 	if !ws.FullScreen() {
 		return hint.Wrap(errors.New("a lecture needs a terminal"), "add --dry-run to print its agenda")
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
 	"github.com/ddsctl/ddsctl/lib/draw/theme"
+	"github.com/ddsctl/ddsctl/lib/terminal"
 )
 
 const redrawInterval = 200 * time.Millisecond
@@ -21,7 +22,6 @@ const redrawInterval = 200 * time.Millisecond
 // present shows the lecture on the terminal and obeys its keys.
 func (l *lecture) present(ctx context.Context, con *console.Console) error {
 	look := theme.Options{NoColor: !con.Color(con.Stdout), ASCII: con.ASCII()}
-	look.Light = !look.NoColor && con.LightBackground()
 	keys, release, err := readKeys(con)
 	if err != nil {
 		return fmt.Errorf("read the keyboard: %w", err)
@@ -29,6 +29,10 @@ func (l *lecture) present(ctx context.Context, con *console.Console) error {
 	defer release()
 	fmt.Fprint(con.Stdout, ansi.SetModeAltScreenSaveCursor, ansi.HideCursor)
 	defer fmt.Fprint(con.Stdout, ansi.ShowCursor, ansi.ResetModeAltScreenSaveCursor)
+	if !look.NoColor {
+		fmt.Fprint(con.Stdout, ansi.RequestBackgroundColor) // the reply comes among the keys, if at all
+	}
+
 	ticker := time.NewTicker(redrawInterval)
 	defer ticker.Stop()
 	var size [2]int
@@ -49,7 +53,11 @@ func (l *lecture) present(ctx context.Context, con *console.Console) error {
 			if !ok {
 				return nil
 			}
-			l.press(ctx, key)
+			if isLight, isReply := terminal.IsLightReply(key); isReply {
+				look.Light, size = isLight, [2]int{} // draws the slide again
+			} else {
+				l.press(ctx, key)
+			}
 		}
 	}
 	return nil
@@ -72,7 +80,7 @@ func centred(s slide.Slide, look theme.Options, width, height int) string {
 	return ansi.SetModeSynchronizedOutput + b.String() + ansi.ResetModeSynchronizedOutput
 }
 
-// readKeys returns single keys, until release is called or the terminal is closed.
+// readKeys returns single keys and replies, until release is called or the terminal is closed.
 func readKeys(con *console.Console) (_ <-chan string, release func(), err error) {
 	in, _ := console.Terminal(con.Stdin)
 	restore, err := console.Raw(in)
@@ -88,15 +96,16 @@ func readKeys(con *console.Console) (_ <-chan string, release func(), err error)
 	var reading sync.WaitGroup
 	reading.Go(func() {
 		defer close(keys)
+		var sequences []string
+		var rest string
 		for buffer := make([]byte, 256); ; {
 			n, err := reader.Read(buffer)
 			if err != nil {
 				return
 			}
-			for text := string(buffer[:n]); text != "" && len(keys) < cap(keys); {
-				key, _, length, _ := ansi.DecodeSequence(text, ansi.NormalState, nil)
+			sequences, rest = terminal.SplitInput(rest + string(buffer[:n]))
+			for _, key := range sequences[:min(len(sequences), cap(keys)-len(keys))] {
 				keys <- key
-				text = text[max(1, length):]
 			}
 		}
 	})

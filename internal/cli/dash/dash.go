@@ -206,6 +206,9 @@ func dashRun(ctx context.Context, con *console.Console, o dashOptions, options t
 	if _, ok := console.Terminal(con.Stdout); !ok {
 		return hint.Wrap(errors.New("the dashboard needs a terminal"), "without a terminal, print one frame with `ddsctl dash --snapshot -`, or the data with `ddsctl lab watch -o json`")
 	}
+	if err := console.RequireForeground(con.Stdout); err != nil {
+		return err
+	}
 
 	if os.Getenv("GOGC") == "" {
 		defer debug.SetGCPercent(debug.SetGCPercent(dashGC))
@@ -312,9 +315,7 @@ func dashStill(ctx context.Context, con *console.Console, o dashOptions, options
 	if filepath.Ext(o.snapshot) == ".gif" {
 		return dashFilm(ctx, con, o, options, width, height, snapshots)
 	}
-	if o.snapshot == "-" && options.AutoTheme {
-		options.Theme.Light = con.LightBackground()
-	}
+	options.Theme.Neutral = o.snapshot == "-" && options.AutoTheme
 	canvas, look, err := tui.Still(ctx, options, width, height, snapshots)
 	if err != nil {
 		return err

@@ -34,6 +34,10 @@ func (d dashLesson) Play(ctx context.Context, page tui.LessonPage) (string, erro
 // LessonScreen returns the dashboard as the screen of `ddsctl learn`.
 func LessonScreen(ws *workspace.Workspace, execute Executor) course.Screen {
 	return func(ctx context.Context, play func(context.Context, *workspace.Workspace) error) error {
+		if err := console.RequireForeground(ws.Stdout); err != nil {
+			return err
+		}
+
 		options, err := dashLook(ws.Console, dashOptions{theme: "auto"})
 		if err != nil {
 			return err

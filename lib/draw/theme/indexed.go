@@ -16,11 +16,15 @@ func For(terminal colorprofile.Profile, o Options) *Theme {
 	}
 	for ink, c := range indexed {
 		of256, of16 := c.dark256, c.dark16
-		if o.Light {
+		switch {
+		case o.Neutral:
+			of256, of16 = neutral[ink].of256, neutral[ink].of16
+		case o.Light:
 			of256, of16 = c.light256, c.light16
 		}
 		fg, bg := &t.Palette.FG[ink], &t.Palette.BG[ink]
 		switch {
+		case !t.Colors[ink].Set: // the terminal's own colour
 		case terminal == colorprofile.ANSI256:
 			*fg, *bg = "38;5;"+strconv.Itoa(of256), "48;5;"+strconv.Itoa(of256)
 		case terminal == colorprofile.ANSI && of16 == unset:

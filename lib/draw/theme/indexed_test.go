@@ -54,3 +54,29 @@ func TestWith16ColoursNoWordHasTheColourOfItsBackground(t *testing.T) {
 		}
 	}
 }
+
+func TestNeutralWordsCanBeReadOnLightAndDark(t *testing.T) {
+	papers := []theme.RGB{
+		{}, {R: 255, G: 255, B: 255}, theme.New(theme.Options{}).Paper, theme.New(theme.Options{Light: true}).Paper,
+	}
+	full := theme.New(theme.Options{Neutral: true})
+	indexed := theme.For(colorprofile.ANSI256, theme.Options{Neutral: true}).Palette
+
+	for _, ink := range []cell.Ink{cell.Title, cell.Shadow, cell.Chosen, cell.Banner, cell.Band} {
+		assert.Empty(t, full.Palette.FG[ink]+full.Palette.BG[ink]+indexed.FG[ink]+indexed.BG[ink], "ink %d", ink)
+	}
+	for ink := cell.Dim; ink <= cell.Third; ink++ {
+		if ink == cell.Title {
+			continue
+		}
+		index, err := strconv.ParseUint(strings.TrimPrefix(indexed.FG[ink], "38;5;"), 10, 8)
+		require.NoError(t, err, "ink %d", ink)
+		r, g, b, _ := ansi.IndexedColor(index).RGBA()
+		of256 := theme.RGB{R: uint8(r >> 8), G: uint8(g >> 8), B: uint8(b >> 8)}
+
+		for _, paper := range papers { // no colour has more than 4.2 on all four
+			assert.Greater(t, contrast(full.Colors[ink], paper), 3.8, "ink %d on %v", ink, paper)
+			assert.Greater(t, contrast(of256, paper), 3.6, "ink %d of 256 on %v", ink, paper)
+		}
+	}
+}

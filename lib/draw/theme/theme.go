@@ -40,7 +40,9 @@ func hex(text string) RGB {
 
 // Options select the appearance.
 type Options struct {
-	Light   bool
+	Light bool
+	// Neutral selects colours that can be read on light and dark backgrounds alike. It overrides Light.
+	Neutral bool
 	NoColor bool
 	ASCII   bool
 }
@@ -49,7 +51,11 @@ type Options struct {
 func New(o Options) *Theme {
 	t := &Theme{Name: "dark", Dark: true, Braille: true, Paper: hex("14161b"), Pen: hex("d5d9e3")}
 	colors := dark()
-	if o.Light {
+	switch {
+	case o.Neutral:
+		t.Name, colors = "neutral", neutralColors()
+		t.Palette.BGAttr[cell.Chosen] = cell.Underline
+	case o.Light:
 		t.Name, t.Dark, t.Paper, t.Pen = "light", false, hex("fbfbf9"), hex("23262e")
 		colors = light()
 	}
