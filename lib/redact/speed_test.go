@@ -77,6 +77,24 @@ func TestEachOfManyTokensIsHiddenAndNoOther(t *testing.T) {
 	}
 }
 
+func TestTheCostOfALineDoesNotGrowWithTheNumberOfTokens(t *testing.T) {
+	costOf := func(tokens []string) float64 {
+		f, lines := knowing(tokens...), logOf(t, tokens)
+		f.Text("builds the index")
+
+		const longEnough = 0.3 // the system counts CPU time in hundredths of a second
+		count, began := 0, cpuSeconds(t)
+		for ; cpuSeconds(t)-began < longEnough; count += 100 {
+			for i := range 100 {
+				f.Text(lines[(count+i)%len(lines)])
+			}
+		}
+		return (cpuSeconds(t) - began) / float64(count)
+	}
+
+	require.Less(t, costOf(jwts(10_000)), 4*costOf(jwts(10)))
+}
+
 // BenchmarkText filters a log. With a passphrase, the filter must also read each + as a space.
 func BenchmarkText(b *testing.B) {
 	for _, c := range []struct {
