@@ -301,6 +301,21 @@ func TestASecondRecordingNeverCostsTheFirst(t *testing.T) {
 	}
 }
 
+func TestASecondLectureWaitsInsteadOfSavingOverTheFirst(t *testing.T) {
+	start := withoutEngine(t, t.TempDir())
+	t.Parallel()
+	command := []string{"lecture", "rate-limiting/refused", "--listen", "127.0.0.1:0"}
+
+	first := start(command...)
+	first.sees("No live lab")
+	second := start(command...)
+	second.waitFor("is giving this lecture already")
+	assert.NotContains(t, second.all(), "students vote at")
+
+	require.NoError(t, first.cmd.Process.Kill())
+	second.waitFor("students vote at|Resume it")
+}
+
 func TestARunThatIsInterruptedOrKilledReplacesNoResult(t *testing.T) {
 	home := t.TempDir()
 	command := offlineUser(t, home)

@@ -129,6 +129,12 @@ func Give(ctx context.Context, ws *workspace.Workspace, o Options) (err error) {
 		return hint.Wrap(errors.New("a lecture needs a terminal"), "add --dry-run to print its agenda")
 	}
 
+	held, err := l.lockFile(ctx, ws.Console)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, held.Release()) }()
+
 	l.cover = invitation
 	if err := l.offerToResume(ctx, ws.Console); err != nil {
 		return err

@@ -1,6 +1,7 @@
 package lecture
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -11,9 +12,11 @@ import (
 
 	"github.com/adrg/xdg"
 
+	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/lecture/poll"
 	"github.com/ddsctl/ddsctl/internal/lecture/web"
 	"github.com/ddsctl/ddsctl/lib/userfile"
+	"github.com/ddsctl/ddsctl/runtime/lock"
 )
 
 // savedLecture is the file from which a lecture resumes.
@@ -35,6 +38,13 @@ type savedLecture struct {
 // file returns where the lecture is saved.
 func (l *lecture) file() string {
 	return filepath.Join(xdg.StateHome, "ddsctl", "lectures", l.name+".json")
+}
+
+// lockFile waits until no other process gives the same lecture. Each would save its votes over those of the other.
+func (l *lecture) lockFile(ctx context.Context, con *console.Console) (*lock.Lock, error) {
+	return lock.Acquire(ctx, lock.Dir(), l.file(), func(other lock.Holder) {
+		con.Say("process %d is giving this lecture already: end it to go on here, or press Ctrl-C", other.PID)
+	})
 }
 
 // outline identifies the items and the letters of their choices, which saved positions and votes refer to.
