@@ -179,23 +179,24 @@ func (l *Launcher) downWithFence(
 		return false
 	}
 
-	result, err := l.life.Down(ctx, project, options, show.Step)
-	if err != nil || !isFenced(before) {
-		return result, err
+	result, failure := l.life.Down(ctx, project, options, show.Step)
+	if !isFenced(before) || ctx.Err() != nil {
+		return result, failure
 	}
 
 	held, err := l.lockFence(ctx, project)
 	if err != nil {
-		return result, err
+		return result, errors.Join(failure, err)
 	}
 	defer func() { _ = held.Release() }()
 
+	// If only a network could not be removed, the fence still goes, so that the next copy counts its refusals afresh.
 	now, err := l.engine.State(ctx, project)
-	if err != nil || len(now.Containers) > 0 { // another process has started it again
-		return result, err
+	if err != nil || len(now.Containers) > 0 { // a node has stayed, or another process has started it again
+		return result, errors.Join(failure, err)
 	}
 	if err := l.removeFence(ctx, project, helperImage(before)); err != nil {
 		result.Warnings = append(result.Warnings, err.Error()+"\n"+hint.Of(err))
 	}
-	return result, nil
+	return result, failure
 }

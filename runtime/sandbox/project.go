@@ -13,7 +13,7 @@ import (
 )
 
 // Isolate turns a project, which was loaded under the Name of its copy, into that copy. It returns sorted notes on what
-// the copy lacks. Call CopyMounts before the project starts.
+// the copy lacks. Copy what Uncopied returns before the project starts.
 func (s Sandbox) Isolate(ctx context.Context, project *types.Project) (notes []string, err error) {
 	s.ownVolumes(project)
 	notes = slices.Concat(dropLabels(project), s.ownNetworks(project))

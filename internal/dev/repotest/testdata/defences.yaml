@@ -81,6 +81,16 @@ Your volumes:
   - TestAUsersVolumesSurviveUntilTheirDeletionIsRequested
   - TestLabDownRemovesNoLabThatItHasNotNamed
 
+Your traffic:
+  - TestDefaultsHarmNoDataNoImageAndNobodyOutside
+  - TestAProjectKeepsItsDNSItsLogsAndItsDataUnlessLabYAMLSaysOtherwise
+
+Your results:
+  - TestACommandThatRunsTwiceLosesNoFile
+  - TestASecondRecordingNeverCostsTheFirst
+  - TestNoRunReplacesTheEvidenceOfAnother
+  - TestPruneRemovesOnlyOldRecordsAndOnlyOnRequest
+
 Your images:
   - TestOnlyImagesThatDdsctlHasBuiltAreReplacedOrRemoved
   - TestBothBuildersTellDdsctlsImagesFromDerivedOnes
@@ -91,6 +101,8 @@ Private copies:
   - TestATestOfAProjectThatIsNotRunningGetsACopyOfItsData
   - TestTheCopyOfAKilledCommandStopsItsTrafficAndIsRemoved
   - TestALabelCannotHaveAnotherFolderRemoved
+  - TestACopyOnlyRestartsWhileACommandUsesIt
+  - TestACopyKeepsOnlyLabelsThatDescribeIt
 
 Calls to the outside:
   - TestACopyStaysClosedFromItsFirstNodeToItsRemoval
@@ -98,6 +110,8 @@ Calls to the outside:
   - TestAnExperimentSendsNoMailThroughTheRealProvider
   - TestACopyThatCannotBeClosedOnlyStartsIfEverythingIsAllowed
   - TestAFenceIsOnlySweptIfItsCopyHasGone
+  - TestAClosedCopySharesOnlyMountsWithoutSockets
+  - TestACopyDoesNotReachTheHostThroughASocketInAMountedFolder
 
 Secrets in reports:
   - TestTheFilterHidesAProjectsSecretsAndNothingElse
