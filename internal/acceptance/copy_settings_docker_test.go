@@ -41,7 +41,7 @@ func TestACopyHasItsFixedAddressesAndContainerNamesBesideItsOriginal(t *testing.
 	(&valuedProject{ownProject: p}).commitFiles()
 	replaceIn(t, filepath.Join(p.folder, "compose.yaml"), "REVISION: old", "REVISION: new")
 
-	// An experiment only injects its fault after both sides have started, and have answered their users.
+	// An experiment only begins to measure after both sides have started, and have answered their users.
 	cmd := p.command(t.Context(), "experiment", p.folder, "--before=HEAD", "--fault=pause db",
 		"--target=http://web:8080/")
 	progress, err := cmd.StderrPipe()
@@ -50,7 +50,7 @@ func TestACopyHasItsFixedAddressesAndContainerNamesBesideItsOriginal(t *testing.
 	var said strings.Builder
 	lines, measured := bufio.NewScanner(io.TeeReader(progress, &said)), false
 	for !measured && lines.Scan() {
-		measured = regexp.MustCompile(`round 1, working tree .* failed`).MatchString(lines.Text())
+		measured = regexp.MustCompile(`round 1, working tree +(without the fault,|.* failed)`).MatchString(lines.Text())
 	}
 
 	_ = cmd.Process.Signal(os.Interrupt) // it may have ended
