@@ -271,6 +271,8 @@ func (m *memoryWire) Delete(_ context.Context, id string) error {
 	return nil
 }
 
+func (*memoryWire) Extend(context.Context, wire.ExtendAsk) error { return nil }
+
 func (m *memoryWire) Records(context.Context) ([]wire.Record, error) {
 	return slices.Clone(m.records), nil
 }

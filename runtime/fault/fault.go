@@ -35,7 +35,8 @@ type Spec struct {
 	Targets []string `json:"targets"`
 	// For is the duration of the fault. 0 means until it is healed.
 	For time.Duration `json:"for_ns,omitempty"`
-	// Backstop means that the caller will heal the fault, and For only ends it if the caller is killed first.
+	// Backstop means that the caller will heal the fault, and For only ends it if the caller is killed first. The
+	// caller can renew For like a lease, with Injector.Extend.
 	Backstop bool `json:"backstop,omitempty"`
 	// Params contains the parameters of the kind, by name.
 	Params Params `json:"params,omitempty"`

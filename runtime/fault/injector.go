@@ -28,6 +28,7 @@ type Wire interface {
 type Journal interface {
 	Put(ctx context.Context, r wire.Record) (wire.Record, error)
 	Delete(ctx context.Context, id string) error
+	Extend(ctx context.Context, ask wire.ExtendAsk) error
 	Records(ctx context.Context) ([]wire.Record, error)
 }
 
@@ -146,6 +147,11 @@ func (i *Injector) injectLinks(ctx context.Context, kind LinkKind, spec Spec) ([
 // Records returns the lab's journal of faults.
 func (i *Injector) Records(ctx context.Context) ([]wire.Record, error) { return i.wire.Records(ctx) }
 
+// Extend lets active faults expire some time from now, instead of when they were to. It ignores those that have ended.
+func (i *Injector) Extend(ctx context.Context, left time.Duration, ids ...string) error {
+	return i.wire.Extend(ctx, wire.ExtendAsk{IDs: ids, For: left})
+}
+
 // cleanupTime is the timeout for undoing changes after a failure. The caller's context may already have ended then.
 const cleanupTime = 20 * time.Second
 
@@ -207,7 +213,10 @@ func (i *Injector) injectNodes(ctx context.Context, kind NodeKind, spec Spec) (t
 			return telemetry.Fault{}, fmt.Errorf("node %s: %w", name, err)
 		}
 		life := lived(detail, standing(records, detail.ID, ""))
-		before.Running, before.Paused, before.For = life.Running, life.Paused, spec.For
+		before.Running, before.Paused = life.Running, life.Paused
+		if !spec.Backstop { // the time of a program in the node cannot be extended
+			before.For = spec.For
+		}
 		details[name] = detail
 		u.Nodes = append(u.Nodes, undoNode{Name: name, ID: detail.ID, Before: before, Sharing: sharing(state, detail.ID)})
 	}

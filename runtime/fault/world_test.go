@@ -244,6 +244,15 @@ func (w *world) Delete(_ context.Context, id string) error {
 	return nil
 }
 
+func (w *world) Extend(_ context.Context, ask wire.ExtendAsk) error {
+	for i, r := range w.records {
+		if r.Expires != nil && slices.Contains(ask.IDs, r.ID) {
+			w.records[i].Expires = new(w.now.Add(ask.For))
+		}
+	}
+	return nil
+}
+
 func (w *world) Records(context.Context) ([]wire.Record, error) {
 	records := slices.Clone(w.records)
 	for i := range records {

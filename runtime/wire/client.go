@@ -23,6 +23,7 @@ const (
 	MethodCapabilities = "wire.capabilities"
 	MethodPut          = "journal.put"
 	MethodDelete       = "journal.delete"
+	MethodExtend       = "journal.extend"
 	MethodRecords      = "journal.list"
 )
 
@@ -30,6 +31,12 @@ const (
 type HealAsk struct {
 	IDs []string `json:"ids,omitempty"`
 	All bool     `json:"all,omitempty"`
+}
+
+// ExtendAsk is the argument of MethodExtend: the faults with these IDs are to expire For from now.
+type ExtendAsk struct {
+	IDs []string      `json:"ids"`
+	For time.Duration `json:"for_ns"`
 }
 
 // CountersAsk is the argument of MethodCounters.
@@ -139,6 +146,11 @@ func (c *Client) Put(ctx context.Context, r Record) (Record, error) {
 // Delete removes the record of a node fault after it was undone. It returns nil if the record does not exist.
 func (c *Client) Delete(ctx context.Context, id string) error {
 	return c.to.Call(ctx, MethodDelete, id, nil)
+}
+
+// Extend moves the expiry of link and node faults. It skips those that are not active, or do not expire.
+func (c *Client) Extend(ctx context.Context, ask ExtendAsk) error {
+	return c.to.Call(ctx, MethodExtend, ask, nil)
 }
 
 // Records returns the journal, oldest record first: all link and node faults that are active or about to be.

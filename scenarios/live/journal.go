@@ -59,6 +59,10 @@ func (j journal) Delete(ctx context.Context, id string) error {
 	return j.safely(ctx, func(c *wire.Client) error { return c.Delete(ctx, id) })
 }
 
+func (j journal) Extend(ctx context.Context, ask wire.ExtendAsk) error {
+	return j.safely(ctx, func(c *wire.Client) error { return c.Extend(ctx, ask) })
+}
+
 func (j journal) Records(ctx context.Context) (records []wire.Record, err error) {
 	err = j.safely(ctx, func(c *wire.Client) (err error) { records, err = c.Records(ctx); return err })
 	return records, err

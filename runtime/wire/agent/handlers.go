@@ -31,6 +31,7 @@ func (a *Agent) Handlers() control.Handlers {
 		wire.MethodCapabilities: control.Func(a.Capabilities),
 		wire.MethodPut:          control.Func(a.Put),
 		wire.MethodDelete:       control.Func(a.Delete),
+		wire.MethodExtend:       control.Func(a.Extend),
 		wire.MethodRecords:      control.Func(a.Records),
 		wire.MethodRemnants:     control.Func(remnants),
 		wire.MethodSweep:        control.Func(sweep),
@@ -54,6 +55,24 @@ func (a *Agent) Delete(_ context.Context, id string) (struct{}, error) {
 		return struct{}{}, fmt.Errorf("%s is a fault on links: heal it", id)
 	}
 	return struct{}{}, a.journal.Delete(id)
+}
+
+// Extend moves the expiry of faults.
+func (a *Agent) Extend(_ context.Context, ask wire.ExtendAsk) (struct{}, error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+
+	expires, err := a.journal.Extend(ask.For, ask.IDs...)
+	if err != nil {
+		return struct{}{}, err
+	}
+	for _, id := range ask.IDs {
+		if s := a.find(id); s != nil && s.record.Expires != nil {
+			s.record.Expires = &expires
+		}
+	}
+	a.wake()
+	return struct{}{}, nil
 }
 
 func (a *Agent) onLinks(id string) bool {

@@ -127,6 +127,22 @@ func (j *Journal) Put(r wire.Record) (wire.Record, error) {
 	return e.Record, nil
 }
 
+// Extend lets records expire some time from now, and returns that time. It skips the records that do not exist, or do
+// not expire.
+func (j *Journal) Extend(left time.Duration, ids ...string) (time.Time, error) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+
+	next := j.copy()
+	deadline, expires := j.clock.Uptime()+left, j.clock.Now().Add(left)
+	for i, e := range next.Entries {
+		if e.Deadline != nil && slices.Contains(ids, e.ID) {
+			next.Entries[i].Deadline, next.Entries[i].Expires = &deadline, &expires
+		}
+	}
+	return expires, j.write(next)
+}
+
 // Delete removes records. It ignores those that do not exist.
 func (j *Journal) Delete(ids ...string) error {
 	j.mu.Lock()

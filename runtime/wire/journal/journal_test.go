@@ -109,6 +109,27 @@ func TestARecordThatIsWrittenAnewKeepsItsEnd(t *testing.T) {
 	require.Equal(t, 15*time.Second, left)
 }
 
+func TestExtendingMovesTheEndOfOnlyTheActiveFaultsThatHaveOne(t *testing.T) {
+	c := newClock()
+	j := open(t, filepath.Join(t.TempDir(), "journal.json"), c)
+	leased := put(t, j, wire.Record{ID: "leased", For: time.Minute})
+	put(t, j, wire.Record{ID: "other", For: time.Minute})
+	put(t, j, wire.Record{ID: "endless"})
+
+	c.pass(50 * time.Second)
+	expires, err := j.Extend(time.Minute, "leased", "endless", "healed")
+	require.NoError(t, err)
+	put(t, j, leased) // as after its verification
+	c.pass(50 * time.Second)
+
+	records := j.Records()
+	require.Equal(t, []string{"leased", "other", "endless"}, ids(j))
+	require.Equal(t, []bool{false, true}, []bool{records[0].Overdue, records[1].Overdue})
+	require.Equal(t, c.now.Add(10*time.Second), expires)
+	require.Equal(t, expires, *records[0].Expires)
+	require.Nil(t, records[2].Expires)
+}
+
 func TestAfterAnotherBootTheWallClockSaysWhatIsLeft(t *testing.T) {
 	c, path := newClock(), filepath.Join(t.TempDir(), "journal.json")
 	j := open(t, path, c)
