@@ -311,3 +311,24 @@ func TestRowsThatAreLargerThanAMessageReachTheClientAndComeBack(t *testing.T) {
 	spec.Manual = true
 	require.True(t, show(t, joined(t, spec))[0].Workload.Inputs.CSV == spec.Inputs.CSV)
 }
+
+func TestTheRevisionChangesOnlyWithTheTraffic(t *testing.T) {
+	ctx, c := t.Context(), joined(t, asks("shop", web(t), 20))
+	running(t, c, "shop")
+	changes := func(do func() error) bool {
+		before, err := c.Revision(ctx)
+		require.NoError(t, err)
+		require.NoError(t, do())
+		after, err := c.Revision(ctx)
+		require.NoError(t, err)
+		return before != after
+	}
+	only := func(_ []client.Status, err error) error { return err }
+
+	require.False(t, changes(func() error { return only(c.Show(ctx, false)) }))
+	require.False(t, changes(func() error { return c.Restore(ctx) }), "there was nothing to restore")
+	require.True(t, changes(func() error { return only(c.Set(ctx, "", workload.Change{Rate: new(5.0)})) }))
+	require.True(t, changes(func() error { return c.Restore(ctx) }))
+	require.True(t, changes(func() error { return only(c.Stop(ctx)) }))
+	require.True(t, changes(func() error { return only(c.StartOwn(ctx)) }))
+}

@@ -23,6 +23,7 @@ func (r *Role) Handlers() control.Handlers {
 		MethodShow:              control.Func(r.show),
 		MethodMeasure:           control.Func(r.measure),
 		MethodRestore:           control.Func(r.restore),
+		methodRevision:          control.Func(r.readRevision),
 		methodSendNext:          control.Func(r.sendNext),
 		methodProbeNext:         control.Func(r.probeNext),
 		methodPutRows:           control.Func(r.rows.putPiece),
@@ -92,6 +93,7 @@ func expandable(specs []workload.Spec) error {
 }
 
 func (r *Role) launchAll(specs []workload.Spec) ([]Status, error) {
+	r.revision.Add(int64(len(specs)))
 	names := make([]string, 0, len(specs))
 	for _, spec := range specs {
 		if err := r.launch(spec); err != nil {
@@ -118,6 +120,7 @@ func (r *Role) stop(ctx context.Context, ask StopAsk) ([]Status, error) {
 }
 
 func (r *Role) haltAll(names []string) {
+	r.revision.Add(int64(len(names)))
 	var halting sync.WaitGroup
 	for _, name := range names {
 		halting.Go(func() { r.halt(name) })
@@ -149,6 +152,7 @@ func (r *Role) set(_ context.Context, ask SetAsk) ([]Status, error) {
 			return nil, &control.Error{Code: control.CodeArguments, Text: "workload " + spec.Name + ": " + ask.Change.Validate(spec).Error()}
 		}
 	}
+	r.revision.Add(1)
 	for _, s := range chosen {
 		if err := s.run.Change(ask.Change); err != nil {
 			return nil, err

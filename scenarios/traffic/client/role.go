@@ -44,6 +44,8 @@ type Role struct {
 	options Options
 	own     atomic.Pointer[map[string]workload.Spec] // the map never changes
 	rows    rowFiles
+	// revision counts the changes that commands have made to workloads, starting from the time of New.
+	revision atomic.Int64
 
 	mu      sync.Mutex
 	context context.Context // the context of Run; nil before it
@@ -72,6 +74,7 @@ func New(options Options) (*Role, error) {
 	}
 	r := &Role{options: options, running: map[string]*started{}, readers: map[*reader]bool{}}
 	r.own.Store(&own)
+	r.revision.Store(time.Now().UnixMilli())
 	return r, nil
 }
 
