@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/lib/network"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
+	"github.com/ddsctl/ddsctl/lib/suspension"
 )
 
 // Main runs ddsctl with the arguments and the streams of this process, and returns its exit code. If a signal has
@@ -27,6 +28,7 @@ func Main() int {
 	cmd, run := prepare(workspace.ConfigFromEnv(), con, os.Args[1:])
 	if !isRole(cmd.CommandPath()) { // they have no terminal, and SIGHUP makes some of them reload
 		ctx = untilClosedPipe(untilHangup(ctx))
+		suspension.Listen()
 	}
 
 	code := runAndReport(ctx, con, cmd.CommandPath(), run)

@@ -70,6 +70,20 @@ func Open(ctx context.Context, e Engine, project string, state engine.State, env
 	return lab, nil
 }
 
+// Unreadable returns the mistake in a project's lab.yaml if that is why Open has left the file out, and otherwise nil.
+// A lab.yaml that belongs to another project is no mistake.
+func Unreadable(opened *labs.Lab, state engine.State) error {
+	if opened.Source != "" {
+		return nil
+	}
+
+	lab, err := labs.FromProject(opened.Project, Source(state))
+	if lab.Format != nil {
+		return nil
+	}
+	return err
+}
+
 // fromFiles opens the files that the containers name. It returns nil if there are none. If they cannot be read, it also
 // returns the reason.
 func fromFiles(ctx context.Context, project string, state engine.State, environment map[string]string) (*labs.Lab, string) {

@@ -139,3 +139,21 @@ func TestFilesThatCannotBeReadAreSaidSo(t *testing.T) {
 	require.Contains(t, lab.Notes[0], "nobody")
 	require.Nil(t, lab.Format)
 }
+
+func TestOnlyAMistakeMakesTheLabFileUnreadable(t *testing.T) {
+	for text, want := range map[string]string{
+		"version: 1\ntitle: The shop\n":                               "",
+		"version: 1\ntitle: Another\nservices: {nobody: {kind: x}}\n": "",
+		"version: 1\ntitle: The shop\ninvarants: []\n":                "invarants",
+	} {
+		e, state := shop(t, write(t, map[string]string{"lab.yaml": text}))
+		lab, err := attached.Open(t.Context(), e, "shop", state, nil)
+		require.NoError(t, err)
+
+		if err := attached.Unreadable(lab, state); want == "" {
+			require.NoError(t, err)
+		} else {
+			require.ErrorContains(t, err, want)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package exercise
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,13 +20,13 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/timing"
 	"github.com/ddsctl/ddsctl/scenarios/step"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // Default durations.
 const (
 	defaultSettle = 2 * time.Second
 	defaultWindow = 10 * time.Second
-	faultExpiry   = 10 * time.Minute // end of a fault if the attempt that injected it was killed
 	wireTimeout   = 15 * time.Second // until a new stream has the wire's first report, on a very busy machine
 	keptOutput    = 4000
 	settleTimeout = time.Minute     // until the lab is ready for a check with survive
@@ -50,6 +51,8 @@ type Options struct {
 	// Personal makes Anticipate measure for a personal question: over the whole window, and with the traffic that shows
 	// the parameters. Collect sets it itself.
 	Personal bool
+	// HandsOff means that the learner must not change the lab, even during a task without files.
+	HandsOff bool
 }
 
 // ErrNoFolder means that an edit task needs a copy of the lab.
@@ -61,6 +64,7 @@ func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, op
 	options.Personal = ex.Drawn != nil
 	c := newCollector(lab, options)
 	defer c.close()
+	c.isLearnersLab = ex.Do != nil && !options.HandsOff
 	evidence := Evidence{Version: EvidenceVersion, Lab: options.Slug, Exercise: ex.ID, Criteria: fingerprintOf(ex), Time: time.Now(), Answer: answer}
 	if ex.Drawn != nil {
 		evidence.Seed, evidence.Parameters = ex.Drawn.Seed, ex.Drawn.Parameters
@@ -71,13 +75,16 @@ func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, op
 			return evidence, err
 		}
 		if ex.Predict.Number != nil {
-			c.measureFor(ctx, ex, &evidence)
+			err = c.measureFor(ctx, ex, &evidence)
 		}
-		return evidence, ctx.Err()
+		return evidence, cmp.Or(ctx.Err(), err)
 	}
 	checks := ex.Checks()
 	if ex.Edit != nil && options.Folder == nil {
 		return evidence, hint.Wrap(fmt.Errorf("%s: %w", ex.ID, ErrNoFolder), "ddsctl lab init %s ./mine, change the copy, ddsctl lab apply ./mine, and check again", options.Slug)
+	}
+	if err := c.begin(ctx); err != nil {
+		return evidence, err
 	}
 	c.say.expect(timing.Measured(timing.OfExercise(ex)))
 	watched := len(checks) > 0 && checks[0].Throughout != nil
@@ -85,11 +92,12 @@ func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, op
 		// The learner's work is in the files. Faults and changed traffic from earlier would only disturb the checks.
 		restore := c.restore
 		if watched { // restoring a workload would erase its count
-			restore = lab.HealAll
+			restore = c.lab.HealAll
 		}
 		if err := restore(ctx); err != nil {
 			return evidence, err
 		}
+		c.trial.Open(ctx)
 		evidence.Files = fingerprints(options.Folder, ex.Edit.Files)
 	}
 	evidence.Checks = c.checks(ctx, checks, allOrNothing(ex))
@@ -104,6 +112,11 @@ type collector struct {
 	lab     Lab
 	options Options
 	say     *narrator
+	trial   *trial.Trial // nil until begin
+	// isLearnersLab is true if the state of the lab is the learner's solution.
+	isLearnersLab bool
+	// expiry is how long faults last outside a trial.
+	expiry time.Duration
 	// seen contains the Snapshots since watched. All steps and windows of an attempt read it: a new stream would take a
 	// second to start, and even longer to deliver the metrics of components.
 	seen    *observe.Buffer
@@ -118,6 +131,9 @@ func newCollector(lab Lab, options Options) *collector {
 
 func (c *collector) close() {
 	c.say.stop()
+	if c.trial != nil {
+		c.trial.End()
+	}
 	if c.seen != nil {
 		c.seen.Close()
 	}
@@ -127,17 +143,22 @@ func (c *collector) close() {
 func (c *collector) observe(ctx context.Context) {
 	if c.seen == nil {
 		c.watched = time.Now()
-		c.seen = observe.Watch(ctx, c.lab, observe.Options{})
+		c.seen = observe.Watch(ctx, c.lab, observe.Options{Receive: c.say.watchLoad})
 	}
 }
 
 // checks takes the samples of a task. If all checks must hold and one has failed, it stops at the next slow one. After
-// that it only reads files, because a check may depend on the steps of earlier ones.
+// that, and after a disturbance, it only reads files, because a check may depend on the steps of earlier ones.
 func (c *collector) checks(ctx context.Context, checks []format.Check, all bool) (samples []Sample) {
 	failed, stopped := false, false
 	for i, check := range checks {
 		if ctx.Err() != nil {
 			break
+		}
+		if at := slices.IndexFunc(samples, Sample.WasDisturbed); at >= 0 && !onlyReads(check) {
+			first := samples[at]
+			samples = append(samples, Sample{Spoilt: first.Spoilt, Problem: first.Problem, Unmeasured: true})
+			continue
 		}
 		if stopped = stopped || all && failed && checksTake(check)+check.Within.Std() > quickCheck; stopped && !onlyReads(check) {
 			samples = append(samples, Sample{Skipped: true})
@@ -165,7 +186,6 @@ func (c *collector) check(ctx context.Context, task format.Check, starts func())
 		sample := c.once(ctx, task)
 		return sample, gradeCheck(task, sample, 1).Verdict
 	}
-	c.observe(ctx)
 	passive := task.Expect != "" && len(task.Steps) == 0
 	if !passive {
 		c.shared = time.Time{}
@@ -180,13 +200,13 @@ func (c *collector) check(ctx context.Context, task format.Check, starts func())
 		if holds && passive {
 			c.shared = sample.From
 		}
-		return holds
+		return holds || sample.WasDisturbed()
 	}
 	deadline := time.Now().Add(task.Within.Std())
 	// The lab may have needed the time of the previous check, so only its own window fails a check.
 	shown := !c.shared.IsZero() && try()
 	if shown {
-		return sample, expect.Holds
+		return sample, grade(sample).Verdict
 	}
 	take := func() Sample {
 		for c.seen.Repeat(ctx, deadline, check.Pause, try) != nil && ctx.Err() == nil {
@@ -222,6 +242,9 @@ func (c *collector) once(ctx context.Context, check format.Check) (sample Sample
 	begin := time.Now()
 	undo, problem := c.steps(ctx, check.Steps, &sample)
 	defer undo()
+	if !onlyReads(check) {
+		defer c.closeWindow(ctx, &sample, c.allowedDuring(check)...)
+	}
 	defer c.noteDisturbance(begin, &sample)
 	sample.From = time.Now()
 	if problem != nil {
@@ -282,7 +305,7 @@ func (c *collector) steps(ctx context.Context, steps []format.Step, sample *Samp
 	if len(steps) > 0 {
 		c.observe(ctx)
 	}
-	runner := &step.Runner{Lab: c.lab, Seen: c.seen, Expiry: func() time.Duration { return faultExpiry }}
+	runner := &step.Runner{Lab: c.lab, Seen: c.seen, Expiry: c.expiry}
 	undo = func() {
 		if runner.Changed() {
 			c.say.change(func(s *story) { *s = story{check: s.check, doing: "restoring the lab"} })
@@ -293,11 +316,6 @@ func (c *collector) steps(ctx context.Context, steps []format.Step, sample *Samp
 		told := c.say.step(s)
 		done := runner.Do(ctx, step.Of(s))
 		told()
-		for _, f := range done.Faults {
-			if f.Verified == "no" {
-				sample.Blunt = f.Kind + " " + f.Target
-			}
-		}
 		if done.Err != nil {
 			return undo, stepFailure(s, done)
 		}

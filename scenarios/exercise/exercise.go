@@ -28,12 +28,12 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/history/drive"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
-	"github.com/ddsctl/ddsctl/scenarios/step"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // Lab is the part of a running lab that an exercise uses.
 type Lab interface {
-	step.Lab
+	trial.Lab
 	Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error]
 	RecordHistory(ctx context.Context, spec drive.Spec, w io.Writer) error
 }
@@ -111,7 +111,9 @@ type Sample struct {
 	Busy *float64 `json:"busy,omitempty"`
 	// Skipped is set if the check was left out, because the task had already failed.
 	Skipped bool `json:"skipped,omitempty"`
-	// Blunt names a fault of the steps that had no verified effect.
+	// Spoilt is the kind of disturbance that the Problem describes, or "".
+	Spoilt trial.Cause `json:"spoilt,omitempty"`
+	// Blunt names a fault of the steps that had no verified effect. Only older evidence has it.
 	Blunt string `json:"blunt,omitempty"`
 	// Idle describes the work that the check is about, if it did not happen. The check then cannot hold.
 	Idle string `json:"idle,omitempty"`
@@ -146,8 +148,8 @@ type Result struct {
 	// Criteria is the fingerprint of the rules that gave this grade. It is "" if the evidence has not passed, and was
 	// collected for rules that this ddsctl does not know.
 	Criteria string `json:"criteria,omitempty"`
-	// Strain is a warning if a check is unknown because the machine was busy, or because it has measured something
-	// else than the author of a question. Otherwise it is "".
+	// Strain is a warning if a check is unknown because the machine was busy, because something has disturbed the
+	// lab, or because it has measured something else than the author of a question. Otherwise it is "".
 	Strain string `json:"strain,omitempty"`
 	// Obstacles describe the state of the lab if it may be the reason why a task failed, such as a fault that is still active.
 	Obstacles []string `json:"obstacles,omitempty"`

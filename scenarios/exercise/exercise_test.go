@@ -23,11 +23,13 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/history/drive"
 	"github.com/ddsctl/ddsctl/scenarios/step"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // sandbox is a lab in memory. A third of its requests fail while a fault is active.
 type sandbox struct {
 	step.NoSender
+	trial.Alone
 
 	faults []telemetry.Fault
 	blunt  bool

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/history"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // whyDisturbed is the reason of a check whose verdict a busy machine can have changed. It does not give that away.
@@ -30,6 +31,9 @@ func (c *Check) weigh(o hostload.Outcome) {
 func strainOf(c Check, s *Sample) string {
 	if s == nil || c.Verdict != expect.Unknown || s.Idle != "" {
 		return ""
+	}
+	if s.WasDisturbed() {
+		return StrainDisturbed
 	}
 	if c.Why == whyUnlike && s.Disturbance.Warning() == "" {
 		return "the machine was not busy: if this happens again, remove the lab, and start it afresh."
@@ -54,6 +58,8 @@ func outcomeOf(c Check, s Sample) hostload.Outcome {
 	switch {
 	case c.Verdict == expect.Holds:
 		return hostload.Held
+	case s.WasDisturbed() && s.Spoilt != trial.Unseen: // whoever has changed the lab has to stop first
+		return hostload.Doubtful
 	case c.weight != hostload.Inconclusive:
 		return c.weight
 	case strainOf(c, &s) != "":

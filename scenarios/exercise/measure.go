@@ -3,15 +3,12 @@ package exercise
 import (
 	"cmp"
 	"context"
-	"math"
 	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
-	"github.com/ddsctl/ddsctl/lib/mean"
 	"github.com/ddsctl/ddsctl/runtime/fault"
-	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
 )
 
 // maxAnticipation is how long Anticipate waits for an answer. It keeps all Snapshots in the meantime.
@@ -29,12 +26,12 @@ func Anticipate(ctx context.Context, lab Lab, n format.Number, answered <-chan s
 	m := n.Measure
 	calm := calming(m.Steps, options.Workloads)
 	var sample Sample
-	c.observe(ctx)
 	c.say.plan(stepsTake(m.Steps...) + settleOf(m) + sampleTakes(m))
 	early := m.Steps[:cmp.Or(calm, draining(m.Steps, options.Workloads))]
-	if c.restore(ctx) != nil || c.arrange(ctx, early) != nil {
+	if c.begin(ctx) != nil || c.restore(ctx) != nil || c.arrange(ctx, early) != nil {
 		return nil
 	}
+	c.trial.Open(ctx)
 	calmed, settle := time.Now(), settleOf(m)
 	select {
 	case <-answered: // no time passes before the next step, so nothing has to be repeated
@@ -43,25 +40,33 @@ func Anticipate(ctx context.Context, lab Lab, n format.Number, answered <-chan s
 	}
 	visible := calm < len(m.Steps) || m.Value == ""
 	if visible {
-		select {
-		case <-answered:
-		case <-ctx.Done():
-		case <-time.After(maxAnticipation):
-			return nil
-		}
 		repeated := len(early) > calm // then nothing depends on the time of reading
-		if ctx.Err() != nil || !repeated && c.changed(calmed) || c.restore(ctx) != nil {
+		if !c.awaitAnswer(ctx, answered) || (!repeated && c.trial.Check(ctx).Cause != "") || c.restore(ctx) != nil {
 			return nil
 		}
+		c.trial.Open(ctx)
 		if calm == len(m.Steps) {
 			settle = max(0, settle-time.Since(calmed))
 		}
 	}
 	c.sample(ctx, n, m.Steps[calm:], settle, &sample)
-	if ctx.Err() != nil || !visible && c.changed(calmed) {
+	if ctx.Err() != nil || sample.WasDisturbed() {
 		return nil
 	}
 	return &sample
+}
+
+// awaitAnswer leaves the lab to others while the learner reads. It reports whether the measurement can go on.
+func (c *collector) awaitAnswer(ctx context.Context, answered <-chan struct{}) (isAnswered bool) {
+	err := c.trial.Idle(ctx, func() {
+		select {
+		case <-answered:
+			isAnswered = true
+		case <-ctx.Done():
+		case <-time.After(maxAnticipation):
+		}
+	})
+	return isAnswered && err == nil && ctx.Err() == nil
 }
 
 // calming returns how many of the first steps only calm the lab: they wait, or pause the traffic until a condition
@@ -118,35 +123,6 @@ func ownRate(t format.TrafficStep, workloads []workload.Spec) bool {
 	return len(named) > 0 && !slices.ContainsFunc(named, func(w workload.Spec) bool { return !even(w) || w.Arrival.Rate != t.Rate })
 }
 
-// changed reports whether the lab has had a fault, or other traffic than its own, since the given time.
-func (c *collector) changed(since time.Time) bool {
-	const together = 8 // Snapshots whose rates are averaged
-	for part := range slices.Chunk(c.seen.Since(since), together) {
-		asked := map[string][]float64{}
-		for _, s := range part {
-			if len(s.Faults) > 0 {
-				return true
-			}
-			for _, t := range s.Traffic {
-				asked[t.Workload] = append(asked[t.Workload], t.Asked)
-			}
-		}
-		for _, w := range c.options.Workloads {
-			if rates := asked[w.Name]; len(rates) > 0 && even(w) && w.Loop != workload.LoopClosed && unlike(rates, w.Arrival.Rate) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// unlike reports whether rates, each of half a second, differ from the given one by more than a tenth, and by
-// more than chance explains.
-func unlike(rates []float64, rate float64) bool {
-	seconds := float64(len(rates)) / 2
-	return math.Abs(mean.Of(rates)-rate) > 0.1*rate && impact.CountsDiffer(mean.Of(rates)*seconds, rate*seconds, 1)
-}
-
 // settleOf returns the time between the steps and the sample. There is no default if the steps end with waiting.
 func settleOf(m format.Measure) time.Duration {
 	if last := len(m.Steps) - 1; m.Settle > 0 || last >= 0 && (m.Steps[last].Wait > 0 || m.Steps[last].Until != "") {
@@ -157,12 +133,16 @@ func settleOf(m format.Measure) time.Duration {
 
 // measureFor adds the measurement to the evidence for a prediction. If that gives no verdict, it measures again for the
 // same answer.
-func (c *collector) measureFor(ctx context.Context, ex format.Exercise, evidence *Evidence) {
+func (c *collector) measureFor(ctx context.Context, ex format.Exercise, evidence *Evidence) error {
 	earlier := c.options.Measured
 	if c.lab == nil && earlier != nil {
 		evidence.Measure = new(*earlier)
-		return
+		return nil
 	}
+	if err := c.begin(ctx); err != nil {
+		return err
+	}
+
 	take := func() Sample {
 		s := earlier
 		earlier = nil
@@ -173,16 +153,17 @@ func (c *collector) measureFor(ctx context.Context, ex format.Exercise, evidence
 	}
 	grade := func(s Sample) Check { return gradeNumber(ex, Evidence{Answer: evidence.Answer, Measure: &s}) }
 	evidence.Measure = new(c.settled(ctx, take, grade))
+	return nil
 }
 
 // measure measures the number of a question once.
 func (c *collector) measure(ctx context.Context, n format.Number) *Sample {
-	c.observe(ctx)
 	var sample Sample
 	// The number applies to the unchanged lab. Faults and changed traffic from earlier would change the measurement or disturb the steps.
 	if err := c.restore(ctx); err != nil {
 		return &Sample{Problem: err.Error()}
 	}
+	c.trial.Open(ctx)
 	c.sample(ctx, n, n.Measure.Steps, settleOf(n.Measure), &sample)
 	return &sample
 }
@@ -194,6 +175,7 @@ func (c *collector) sample(ctx context.Context, n format.Number, steps []format.
 	begin := time.Now()
 	undo, problem := c.steps(ctx, steps, sample)
 	defer undo()
+	defer c.closeWindow(ctx, sample)
 	defer c.noteDisturbance(begin, sample)
 	if problem == nil {
 		c.say.doing("waiting")

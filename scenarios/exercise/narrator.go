@@ -12,7 +12,9 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/fault"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/timing"
 )
 
@@ -121,7 +123,9 @@ type narrator struct {
 	story story
 	again string // why it is repeated, or ""
 	told  string
-	due   time.Time // the end according to a measured run, or zero
+	// recent are the latest Snapshots. They show whether a busy machine is why the attempt takes so long.
+	recent []telemetry.Snapshot
+	due    time.Time // the end according to a measured run, or zero
 }
 
 func newNarrator(tell func(string)) *narrator {
@@ -151,10 +155,22 @@ func (n *narrator) change(change func(*story)) {
 	if n.again != "" {
 		shown.check = strings.TrimPrefix(shown.check+", "+n.again, ", ")
 	}
+	if hostload.ExcusesLateness(hostload.Of(n.recent)) {
+		shown.doing += " (the machine is busy)"
+	}
 	if text := shown.String(); n.tell != nil && n.story.doing != "" && text != n.told {
 		n.told = text
 		n.tell(text)
 	}
+}
+
+// watchLoad takes the next Snapshot, and returns it unchanged.
+func (n *narrator) watchLoad(s telemetry.Snapshot) telemetry.Snapshot {
+	const kept = 10
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.recent = append(n.recent[max(0, len(n.recent)+1-kept):], s)
+	return s
 }
 
 func (n *narrator) doing(text string) { n.change(func(s *story) { s.doing = text }) }

@@ -51,5 +51,5 @@ func TestMissingSnapshotsLeaveSurvivalUnknown(t *testing.T) {
 	ex := format.Exercise{Do: &format.Do{Checks: []format.Check{{Survive: &format.Survive{}}}}}
 	result, _ := timed(t, &stalling{}, ex, "", Options{})
 	require.Equal(t, expect.Unknown, result.Verdict)
-	require.Contains(t, result.Checks[0].Why, "no Snapshot arrived")
+	require.Contains(t, result.Checks[0].Why, "did not see the lab")
 }

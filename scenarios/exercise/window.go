@@ -123,15 +123,9 @@ func (c *collector) watch(
 	var run expect.Run
 	var lost error
 	err := c.seen.Await(ctx, from, end.Add(expect.SettleLimit), func(s telemetry.Snapshot) bool {
-		for _, f := range s.Faults {
-			if f.Verified == "no" {
-				sample.Blunt = f.Kind + " " + f.Target
-			} else if f.Verified == "yes" && sample.Blunt == f.Kind+" "+f.Target {
-				sample.Blunt = ""
-			}
-		}
+		isBlunt := func(f telemetry.Fault) bool { return f.Verified == string(wire.No) } // it may be verified later
 		over := !s.Time.Before(end)
-		if !over && (sample.Blunt != "" || !enough(c.seen.Period(from, s.Time))) {
+		if !over && (slices.ContainsFunc(s.Faults, isBlunt) || !enough(c.seen.Period(from, s.Time))) {
 			return false
 		}
 		run, lost = c.seen.Settled(ctx, from, s.Time, claim)

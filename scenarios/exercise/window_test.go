@@ -6,6 +6,7 @@ import (
 	"iter"
 	"math/rand/v2"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/fstest"
 	"testing/synctest"
@@ -25,11 +26,14 @@ func seconds(n float64) workload.Duration { return workload.Duration(n * float64
 // shop is a sandbox whose requests fail at random, with a probability that depends on the time since its stream started.
 type shop struct {
 	sandbox
-	rate    float64
-	failing func(seconds float64) float64
-	seed    uint64
-	streams int
+	rate     float64
+	failing  func(seconds float64) float64
+	seed     uint64
+	streams  int
+	revision atomic.Int64
 }
+
+func (s *shop) TrafficRevision(context.Context) (int64, error) { return s.revision.Load(), nil }
 
 func always(p float64) func(float64) float64 { return func(float64) float64 { return p } }
 
@@ -336,8 +340,9 @@ func TestAnAnticipatedMeasurementIsDroppedIfTheLabIsChanged(t *testing.T) {
 	})
 	require.Nil(t, sample)
 
-	sample, _, _ = anticipated(t, &shop{rate: 40, failing: always(0)}, storm(), func(func()) {})
-	require.Nil(t, sample, "the traffic is not the lab's own")
+	lab = &shop{rate: 8, failing: always(0)}
+	sample, _, _ = anticipated(t, lab, storm(), func(func()) { lab.revision.Add(1) })
+	require.Nil(t, sample, "the traffic was changed")
 }
 
 // lagging is a shop on a very busy machine: its traffic is reported late, and all else only after five seconds.

@@ -83,6 +83,8 @@ type Trial struct {
 
 	// Faults are the IDs of the failure's own faults.
 	Faults []string `json:"faults,omitempty"`
+	// Spoilt is what has disturbed the trial, or "".
+	Spoilt string `json:"spoilt,omitempty"`
 	// Printed is the number that the experiment's command has printed.
 	Printed *float64 `json:"printed,omitempty"`
 	// Growing is true if the command has printed "at least" before the number.
@@ -117,7 +119,7 @@ type Pricing struct {
 	Faults  []string  `json:"faults,omitempty"`
 	Printed *float64  `json:"printed,omitempty"`
 	Growing bool      `json:"growing,omitempty"`
-	// Problem is why a step or the command has failed, or "".
+	// Problem is why a step or the command has failed, or what has disturbed the measurement. Otherwise it is "".
 	Problem string `json:"problem,omitempty"`
 }
 

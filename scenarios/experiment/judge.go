@@ -89,7 +89,7 @@ func judgePhase(e format.Experiment, t Trial) Result {
 	requests := window.Requests(subjectOf(e).Workload)
 	r := Result{Requests: requests.Due, Failed: requests.Failed}
 
-	if r.Problem = disturbance(e, t); r.Problem != "" {
+	if r.Problem = disturbance(t); r.Problem != "" {
 		return r
 	}
 	r.Service = serviceIn(window)

@@ -19,6 +19,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/response"
 	"github.com/ddsctl/ddsctl/scenarios/judge/sample"
 	"github.com/ddsctl/ddsctl/scenarios/step"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 const (
@@ -27,8 +28,6 @@ const (
 	restTimeout = time.Minute
 	// stateTimeout is how long a new stream of Snapshots may take to show the faults and the rates.
 	stateTimeout = 4 * time.Second
-	// backstop is how long the faults of a brief failure last if this process is killed.
-	backstop = 5 * time.Minute
 )
 
 // sampling reads responses between the measurements of a trial. It is brief, because the user waits for it.
@@ -50,22 +49,24 @@ type Order struct {
 
 // Lab is the running lab in which trials take place.
 type Lab interface {
-	step.Lab
+	trial.Lab
 	sample.Lab
 }
 
 // Run runs a trial, and calls report whenever it has made progress. If it cannot measure, the trial's Problem says why.
-// The error is that of ctx.
+// The error is that of ctx, or the reason why the lab cannot be reserved.
 func Run(ctx context.Context, lab Lab, seen *observe.Buffer, o Order, report func(Trial)) (Trial, error) {
-	r := &run{Experiment: o.Experiment, trial: o.Trial, report: report, lab: lab}
-	r.steps = step.Runner{Lab: lab, Seen: seen}
-	r.commands = o.Commands
-	if !r.Lasts {
-		r.steps.Expiry = func() time.Duration { return backstop }
+	report(o.Trial)
+	guard, err := trial.Begin(ctx, lab, seen, trial.Options{Lasting: o.Experiment.Lasts})
+	if err != nil {
+		o.Trial.Ended, o.Trial.Problem = seen.Now(), err.Error()
+		return o.Trial, err
 	}
-	report(r.trial)
+	defer guard.End()
 
-	err := r.measure(ctx, o)
+	r := &run{Experiment: o.Experiment, trial: o.Trial, report: report, lab: lab, commands: o.Commands}
+	r.guard, r.steps = guard, guard.Steps()
+	err = r.measure(ctx, o)
 	r.trial.Ended, r.trial.Seen = seen.Last().Time, seen.Since(time.Time{})
 	if err == nil {
 		r.trial.Result = Judge(r.Experiment, r.trial)
@@ -86,8 +87,8 @@ func Run(ctx context.Context, lab Lab, seen *observe.Buffer, o Order, report fun
 }
 
 // Reset ends the failure of an experiment, and brings the lab into the state in which its trials begin.
-func Reset(ctx context.Context, lab Lab, seen *observe.Buffer, e format.Experiment) error {
-	r := &run{Experiment: e, lab: lab, steps: step.Runner{Lab: lab, Seen: seen}}
+func Reset(ctx context.Context, lab step.Lab, seen *observe.Buffer, e format.Experiment) error {
+	r := &run{Experiment: e, steps: &step.Runner{Lab: lab, Seen: seen}}
 	return r.reset(ctx)
 }
 
@@ -96,7 +97,8 @@ type run struct {
 	format.Experiment
 
 	lab      Lab
-	steps    step.Runner
+	guard    *trial.Trial
+	steps    *step.Runner
 	report   func(Trial)
 	commands context.Context // it can be nil
 
@@ -122,10 +124,15 @@ func (r *run) measure(ctx context.Context, o Order) error {
 		r.update(func(t *Trial) { t.From, t.To = from, to })
 		return r.countInBackground(ctx, from, to)
 	})
+	spoilt := r.guard.Check(ctx)
 	if err != nil {
-		return err
+		return cmp.Or(context.Cause(ctx), spoilt.Err(), err)
 	}
 	r.update(func(t *Trial) { t.Printed, t.Growing = printed.number, printed.isGrowing })
+	if spoilt.Cause != "" {
+		r.update(func(t *Trial) { t.Spoilt = spoilt.Why })
+		return context.Cause(ctx)
+	}
 
 	if hasSecondPhase(r.Experiment) {
 		r.readResponses(ctx)
@@ -189,7 +196,7 @@ func (r *run) measurePrice(ctx context.Context) {
 	}
 
 	p.Faults, p.Printed, p.Growing = r.trial.Faults, printed.number, printed.isGrowing
-	if err != nil {
+	if err := cmp.Or(r.guard.Check(ctx).Err(), err); err != nil {
 		p.Problem = err.Error()
 	}
 	report()
@@ -197,7 +204,7 @@ func (r *run) measurePrice(ctx context.Context) {
 
 // resume brings back a lasting failure, which the second phase has replaced.
 func (r *run) resume(ctx context.Context) error {
-	if !r.Lasts || !hasSecondPhase(r.Experiment) || r.trial.Spared {
+	if !r.Lasts || r.trial.Pricing == nil || !hasSecondPhase(r.Experiment) || r.trial.Spared {
 		return nil
 	}
 
@@ -225,13 +232,17 @@ func (r *run) readResponses(ctx context.Context) {
 // prepare brings the lab into the state in which trials begin, and returns the steps that are still to do.
 func (r *run) prepare(ctx context.Context, o Order) ([]format.Step, error) {
 	if r.goesOn(ctx, o.Left) {
-		r.update(func(t *Trial) { t.Faults = idsOf(r.steps.Seen.Last().Faults) })
+		left := r.steps.Seen.Last().Faults
+		r.guard.Open(ctx)
+		r.guard.Adopt(left)
+		r.update(func(t *Trial) { t.Faults = idsOf(left) })
 		return nil, nil
 	}
 
 	if err := r.heal(ctx); err != nil {
 		return nil, err
 	}
+	r.guard.Open(ctx)
 	if r.trial.Design == Designs(r.Experiment)[0].Label { // under its failure, the control may not respond at all
 		r.readResponses(ctx)
 	}

@@ -23,6 +23,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/step"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 const usualRate, interval = 100.0, 500 * time.Millisecond
@@ -30,6 +31,7 @@ const usualRate, interval = 100.0, 500 * time.Millisecond
 // shop is a lab in which half of the requests fail while it has a fault, unless it is fixed.
 type shop struct {
 	step.NoSender
+	trial.Alone
 
 	mu       sync.Mutex
 	fixed    bool
@@ -85,6 +87,7 @@ func (s *shop) Inject(_ context.Context, spec fault.Spec) (faults []telemetry.Fa
 	s.change(func() {
 		s.injected++
 		faults = []telemetry.Fault{{ID: fmt.Sprint("f", s.injected), Kind: spec.Kind, Target: spec.Targets[0]}}
+		faults[0].Nodes = spec.Targets
 		s.faults = append(s.faults, faults...)
 	})
 	return faults, nil
@@ -97,9 +100,18 @@ func (s *shop) Heal(_ context.Context, ids ...string) error {
 	return nil
 }
 
-func (*shop) Faults(context.Context) ([]telemetry.Fault, error) { return nil, errors.ErrUnsupported }
-func (*shop) Scale(context.Context, map[string]int) error       { return errors.ErrUnsupported }
-func (*shop) Traffic(context.Context) (*client.Client, error)   { return nil, errors.ErrUnsupported }
+func (s *shop) Faults(context.Context) (faults []telemetry.Fault, _ error) {
+	s.change(func() { faults = slices.Clone(s.faults) })
+	return faults, nil
+}
+
+func (s *shop) TrafficRevision(context.Context) (revision int64, _ error) {
+	s.change(func() { revision = int64(s.rate) })
+	return revision, nil
+}
+
+func (*shop) Scale(context.Context, map[string]int) error     { return errors.ErrUnsupported }
+func (*shop) Traffic(context.Context) (*client.Client, error) { return nil, errors.ErrUnsupported }
 
 func (s *shop) HealAll(context.Context) error {
 	s.change(func() { s.faults = nil })
@@ -194,7 +206,7 @@ func TestEachTrialStartsWithoutTheFaultsAndRatesOfTheUser(t *testing.T) {
 func TestAFailureMayReviveItsOwnNode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		e, lab := deadShard(), newShop()
-		e.Steps = append(e.Steps, format.Step{Inject: []string{"restart", "web"}})
+		e.Steps = append(e.Steps, format.Step{Inject: []string{"restart", "shard"}})
 
 		trial := lab.try(t, Order{Experiment: e}, func() { lab.faults = nil })
 		assert.Empty(t, trial.Problem)
@@ -206,12 +218,9 @@ func TestADisturbedTrialClaimsNothing(t *testing.T) {
 		"there was another fault: cut a": func(s *shop) {
 			s.faults = append(s.faults, telemetry.Fault{ID: "other", Kind: "cut", Target: "a"})
 		},
-		"the failure was healed before the end": func(s *shop) { s.faults = nil },
-		"the traffic of shop was changed":       func(s *shop) { s.rate = 2 },
-		"the lab's nodes were changed":          func(s *shop) { s.node.ID = "2" },
-		"the traffic of shop was stopped": func(s *shop) {
-			s.alter = func(now *telemetry.Snapshot) { now.Traffic = nil }
-		},
+		"the fault kill shard ended before the measurement did": func(s *shop) { s.faults = nil },
+		"the traffic was changed during the measurement":        func(s *shop) { s.rate = 2 },
+		"the lab's nodes were changed during the measurement":   func(s *shop) { s.node.ID = "2" },
 		hostload.Mark: func(s *shop) { s.waited = 0.4 },
 	} {
 		synctest.Test(t, func(t *testing.T) {

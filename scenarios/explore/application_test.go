@@ -19,11 +19,14 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // application is a simulated lab without healthchecks: nginx -> api-1 and api-2 -> db and queue, and a worker that takes
 // jobs from the queue and writes to db. Without flaws, it recovers from each fault.
 type application struct {
+	trial.Alone
+
 	// The flaws.
 	noReconnect  bool          // an api that has lost db does not connect again
 	workerExits  bool          // when the queue is killed
@@ -207,6 +210,11 @@ func (a *application) Inject(_ context.Context, spec fault.Spec) ([]telemetry.Fa
 }
 
 func (a *application) Faults(context.Context) ([]telemetry.Fault, error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.fault == nil {
+		return nil, nil
+	}
 	return []telemetry.Fault{{ID: "1", Verified: "yes"}}, nil
 }
 

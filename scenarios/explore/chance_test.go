@@ -68,6 +68,9 @@ func (r *random) Inject(ctx context.Context, _ fault.Spec) ([]telemetry.Fault, e
 }
 
 func (r *random) Faults(context.Context) ([]telemetry.Fault, error) {
+	if !r.injected {
+		return nil, nil
+	}
 	return []telemetry.Fault{{ID: "1", Verified: "yes"}}, nil
 }
 

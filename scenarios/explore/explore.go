@@ -7,6 +7,7 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -29,6 +30,8 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/invariant"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
+	"github.com/ddsctl/ddsctl/scenarios/step"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // Lab is the part of a lab that is needed. *live.Lab implements it for running labs, and *simulate.Lab for simulated ones,
@@ -39,11 +42,21 @@ type Lab interface {
 	Faults(ctx context.Context) ([]telemetry.Fault, error)
 	Heal(ctx context.Context, ids ...string) error
 	check.Nodes
+	trial.Guard
 	// Logs writes the log of a node. A lab without logs returns an errors.ErrUnsupported.
 	Logs(ctx context.Context, node string, spec engine.LogSpec, stdout, stderr io.Writer) error
 	// StartNode starts a node that has exited. After an errors.ErrUnsupported, the node is restarted like the others.
 	StartNode(ctx context.Context, node string) error
 }
+
+// faultsOnly is a Lab as its trial sees it.
+type faultsOnly struct {
+	step.Lab
+	trial.Guard
+	lab Lab
+}
+
+func (f faultsOnly) Faults(ctx context.Context) ([]telemetry.Fault, error) { return f.lab.Faults(ctx) }
 
 // Options configure Run. Zero values mean the defaults.
 type Options struct {
@@ -175,8 +188,14 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 	if w.Simulated() {
 		o.Once = true
 	}
+	guard, err := trial.Begin(ctx, faultsOnly{step.FaultsOnly(lab), lab, lab}, w, trial.Options{})
+	if err != nil {
+		return r, err
+	}
+	defer guard.End()
+
 	o.Progress(Event{Index: -1, Total: len(trials)})
-	e := &explorer{lab: lab, watcher: w, options: o}
+	e := &explorer{lab: lab, guard: guard, watcher: w, options: o}
 	if err := e.rest(ctx); err != nil {
 		return r, err
 	}
@@ -213,7 +232,7 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 			continue
 		}
 		outcome, unrepaired = e.conclude(ctx, &r, outcome)
-		r.Outcomes = append(r.Outcomes, outcome)
+		r.Outcomes, r.Stopped = append(r.Outcomes, outcome), cmp.Or(r.Stopped, e.disturbed)
 		o.Progress(Event{Trial: t, Index: index, Total: max(fit, index+1), Outcome: &outcome})
 	}
 	e.leftBehind(ctx, &r, unrepaired)
@@ -276,6 +295,7 @@ func (e *explorer) resume(ctx context.Context, o *Outcome) string {
 // explorer is a Run in progress.
 type explorer struct {
 	lab      Lab
+	guard    *trial.Trial
 	watcher  *observe.Buffer
 	options  Options
 	healthy  telemetry.Snapshot // at rest
@@ -294,6 +314,8 @@ type explorer struct {
 	atClientLimit []string    // the workloads that reached a limit of the client, once for each try
 	earlier       []string    // the nodes of the latest fault on another target
 	current       Trial
+	// disturbed is why the lab can no longer be compared with its baseline, or "".
+	disturbed string
 }
 
 // whyFailing returns what is known about the requests that fail at rest, and where to look further.
@@ -312,10 +334,9 @@ func (e *explorer) rest(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	last := e.watcher.Last()
-	if len(last.Traffic) == 0 {
-		return hint.Wrap(fmt.Errorf("%w: it has no traffic", ErrUnfit),
-			"`ddsctl traffic start --target URL` sends some; in an attached project, name the address that its users use")
+	last, err := lastWithTraffic(e.watcher.Since(from))
+	if err != nil {
+		return err
 	}
 	if len(last.Faults) > 0 {
 		return hint.Wrap(fmt.Errorf("%w: it has an active fault, %s %s", ErrUnfit, last.Faults[0].Kind, last.Faults[0].Target), "ddsctl fault heal --all")
@@ -323,9 +344,16 @@ func (e *explorer) rest(ctx context.Context) error {
 	if last.Concealed {
 		return hint.Wrap(fmt.Errorf("%w: an incident is under way", ErrUnfit), "solve it, or end it with `ddsctl fault heal --all`")
 	}
+	if spoilt := e.guard.Check(ctx); spoilt.Cause != "" {
+		return hint.Wrap(fmt.Errorf("measure the healthy lab: %w", spoilt.Err()), "leave the lab alone, and try again")
+	}
 	e.usual, e.steady = e.watcher.Since(from), from
+	period.Snapshots = e.watcher.Between(from, last.Time)
 	e.healthy, e.baseline, e.sent = last, impact.Measure(period), sent(e.usual)
 	for _, f := range e.baseline {
+		if waits := hostload.Of(e.usual); isStarved(f, waits) {
+			return errBusy(waits)
+		}
 		if f.Requests == 0 {
 			return fmt.Errorf("%w: no request of %s has been answered", ErrUnfit, f.Workload)
 		}

@@ -25,6 +25,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/library"
 	"github.com/ddsctl/ddsctl/scenarios/simulate"
 	"github.com/ddsctl/ddsctl/scenarios/simulate/model"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // shop is a simulated lab: a proxy in front of three shards, and a recommender that is optional.
@@ -370,7 +371,7 @@ func TestThePageShowsTextAsText(t *testing.T) {
 }
 
 // programless is the part of a lab whose nodes have no programs.
-type programless struct{}
+type programless struct{ trial.Alone }
 
 func (programless) Run(context.Context, string, []string, string, io.Writer) (int, error) {
 	return 0, errors.New("this lab cannot run commands")

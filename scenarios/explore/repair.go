@@ -8,7 +8,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -103,10 +102,7 @@ func (e *explorer) repair(ctx context.Context, o Outcome) error {
 // endStorm stops all nodes before it starts the first. A caller that still runs would keep a retry storm going, and
 // one that starts before its server would begin a new one.
 func (e *explorer) endStorm(ctx context.Context, waves [][]string) (err error) {
-	const stopAndStart = 30 * time.Second // of a wave, at most
-	steps := step.Runner{Lab: step.FaultsOnly(e.lab), Expiry: func() time.Duration {
-		return time.Duration(len(waves)) * (stopAndStart + e.options.Recovery)
-	}}
+	steps := e.guard.Steps()
 	defer func() { err = cmp.Or(err, steps.Undo(ctx)) }()
 	before := e.watcher.Last()
 	for _, wave := range slices.Backward(waves) {
@@ -190,7 +186,7 @@ func (e *explorer) restartTogether(ctx context.Context, nodes []string) error {
 	if len(running) == 0 {
 		return nil
 	}
-	_, err := e.lab.Inject(ctx, fault.Spec{Kind: "restart", Targets: running})
+	_, err := e.guard.Inject(ctx, fault.Spec{Kind: "restart", Targets: running})
 	return err
 }
 

@@ -13,6 +13,8 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
+	"github.com/ddsctl/ddsctl/scenarios/step"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // stopping is an application that records faults, and keeps their nodes down until they are healed.
@@ -62,6 +64,9 @@ func afterAStorm(t *testing.T, interrupt bool, crashed ...string) (a *applicatio
 		}
 		e := explorer{lab: lab, watcher: observe.Watch(ctx, a, observe.Options{}), options: Options{}.withDefaults()}
 		defer e.watcher.Close()
+		e.guard, err = trial.Begin(ctx, faultsOnly{step.FaultsOnly(lab), lab, lab}, e.watcher, trial.Options{})
+		require.NoError(t, err)
+		defer e.guard.End()
 		require.NoError(t, e.rest(ctx))
 		for _, node := range crashed {
 			lab.change("crash", []string{node}, true)

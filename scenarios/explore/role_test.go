@@ -88,6 +88,11 @@ func (c *cluster) Inject(_ context.Context, spec fault.Spec) ([]telemetry.Fault,
 }
 
 func (c *cluster) Faults(context.Context) ([]telemetry.Fault, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.dead == 0 {
+		return nil, nil
+	}
 	return []telemetry.Fault{{ID: "1", Verified: "yes"}}, nil
 }
 

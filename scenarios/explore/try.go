@@ -11,9 +11,11 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
 	"github.com/ddsctl/ddsctl/scenarios/judge/invariant"
 	"github.com/ddsctl/ddsctl/scenarios/step"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // Outcome is what happened during and after a fault.
@@ -48,7 +50,7 @@ type Outcome struct {
 	Logs []LogLine `json:"logs,omitempty"`
 	// Repeated is true if the fault was tried twice. The outcome then contains only the harm that was seen both times.
 	Repeated bool `json:"repeated,omitempty"`
-	// Error is the reason why the fault could not be injected.
+	// Error is the reason why the fault could not be injected, or what has disturbed its measurement.
 	Error string `json:"error,omitempty"`
 
 	before  []invariant.Reading         // of each invariant, before the fault
@@ -127,9 +129,7 @@ var noticeable = impact.Limits{Share: minFailed, Delay: slowSeconds * 1000 * tim
 // try injects a fault, measures its effect, heals it and waits until the lab has recovered.
 func (e *explorer) try(ctx context.Context, t Trial) (o Outcome) {
 	o = Outcome{Trial: t, Verified: string(wire.Unknown), Effects: []Effect{}}
-	steps := step.Runner{Lab: step.FaultsOnly(e.lab), Expiry: func() time.Duration {
-		return e.options.Hold + expect.SettleLimit + e.options.Recovery
-	}}
+	steps := e.guard.Steps()
 	if t.Target != e.current.Target {
 		e.earlier = e.current.nodes()
 	}
@@ -142,6 +142,7 @@ func (e *explorer) try(ctx context.Context, t Trial) (o Outcome) {
 		if err := steps.Undo(ctx); err != nil && o.Error == "" {
 			o.Error = err.Error()
 		}
+		e.discardIfSpoilt(ctx, &o)
 	}()
 	injection := steps.Do(ctx, step.Step{Name: "fault", Inject: t.Fault})
 	if injection.Err != nil {
@@ -154,7 +155,7 @@ func (e *explorer) try(ctx context.Context, t Trial) (o Outcome) {
 		o.Error = err.Error()
 		return o
 	}
-	o.Verified = e.verified(ctx, injection.Faults)
+	o.Verified = string(e.guard.Effect(ctx, injection.Faults))
 	for _, usual := range e.baseline {
 		o.Effects = append(o.Effects, e.effect(usual, begin, period, o.Verified))
 	}
@@ -180,20 +181,21 @@ func (e *explorer) try(ctx context.Context, t Trial) (o Outcome) {
 	return o
 }
 
-// verified returns what ddsctl measured of the faults.
-func (e *explorer) verified(ctx context.Context, injected []telemetry.Fault) string {
-	active, err := e.lab.Faults(ctx)
-	if err != nil {
-		return string(wire.Unknown)
+// discardIfSpoilt replaces an outcome by the reason why it proves nothing. Verified already says whether the fault has
+// had an effect.
+func (e *explorer) discardIfSpoilt(ctx context.Context, o *Outcome) {
+	if ctx.Err() != nil {
+		return
 	}
-	verdict := string(wire.Unknown)
-	for _, f := range active {
-		same := func(other telemetry.Fault) bool { return other.ID == f.ID }
-		if slices.ContainsFunc(injected, same) && f.Verified != string(wire.Unknown) {
-			verdict = f.Verified
-		}
+	spoilt := e.guard.Check(ctx, trial.NoEffect)
+	if spoilt.Cause == "" {
+		return
 	}
-	return verdict
+
+	if spoilt.Cause.Lasts() || o.broken() {
+		e.disturbed = spoilt.Why
+	}
+	*o = Outcome{Trial: o.Trial, Verified: string(wire.Unknown), Effects: []Effect{}, Error: spoilt.Why}
 }
 
 // effect compares a workload in the period of a fault with its figures at rest. begin is the time of the injection.
@@ -224,6 +226,9 @@ func (e *explorer) effect(usual impact.Figures, begin time.Time, period expect.R
 		effect.Felt = e.felt(usual, begin)
 		kinds := errorKinds(e.watcher.Since(begin), usual.Workload)
 		effect.TimedOut, effect.Errors = kinds["timeout"], strings.Join(errorWords(kinds), ", ")
+	}
+	if effect.isMachines(usual, hostload.Of(e.watcher.Between(period.Start, period.End))) {
+		effect.Level, effect.Felt = Unknown, nil
 	}
 	return effect
 }

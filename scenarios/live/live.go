@@ -74,7 +74,8 @@ type Lab struct {
 	Definition      *labs.Lab
 	DefinitionError error
 
-	attached bool // ddsctl did not start it
+	attached   bool  // ddsctl did not start it
+	unreadable error // why its files cannot be read, or only in part
 
 	engine  Engine
 	options Options
@@ -83,7 +84,8 @@ type Lab struct {
 	life    context.Context // of the connections, which outlive the calls that open them
 	end     context.CancelFunc
 
-	secrets knownSecrets
+	secrets     knownSecrets
+	reservation reservation
 
 	mu      sync.Mutex
 	helpers map[string]*control.Client // by kind
@@ -119,6 +121,10 @@ func Open(ctx context.Context, e Engine, project string, options Options) (*Lab,
 	}
 	if l.Definition, l.DefinitionError = l.options.Definition(ctx, project, state); l.DefinitionError != nil {
 		l.Definition = nil
+	}
+	l.unreadable = l.DefinitionError
+	if l.Definition != nil {
+		l.unreadable = attached.Unreadable(l.Definition, state)
 	}
 	faultOptions := fault.Options{Project: project, Lock: l.lockFaults, Moved: l.configure}
 	if options.Keep != nil {
@@ -209,9 +215,10 @@ func (l *Lab) lockFaults(ctx context.Context) (func(), error) {
 	return func() { _ = held.Release() }, nil
 }
 
-// Close closes the handle's connections. Changes to the lab remain.
+// Close closes the handle's connections, and ends its reservation. Changes to the lab remain.
 func (l *Lab) Close() error {
 	l.end()
+	l.reservation.end()
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, client := range l.helpers {

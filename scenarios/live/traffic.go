@@ -56,6 +56,18 @@ func (l *Lab) SetTraffic(ctx context.Context, name string, change workload.Chang
 	return err
 }
 
+// TrafficRevision implements trial.Guard. It returns 0 if the lab has no traffic client.
+func (l *Lab) TrafficRevision(ctx context.Context) (int64, error) {
+	connection, err := l.Client(ctx)
+	if errors.Is(err, helper.ErrAbsent) {
+		return 0, nil
+	}
+	if err != nil {
+		return 0, err
+	}
+	return client.Dial(connection).Revision(ctx)
+}
+
 // CanSend implements step.Sender: a running lab has single requests.
 func (*Lab) CanSend() bool { return true }
 

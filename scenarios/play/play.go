@@ -3,8 +3,8 @@
 //	run, err := play.Run(ctx, lab, scenario, play.Options{Progress: show})
 //	run.Verdict // holds, fails or unknown
 //
-// The run always heals its faults at the end, even if it is interrupted. In addition, each fault expires shortly after
-// the planned end of the run, so that a run that is killed does not leave the lab broken for long.
+// The run always heals its faults at the end, even if it is interrupted. It is one window of a trial: if something
+// disturbs the run, the results after that moment are unknown.
 package play
 
 import (
@@ -20,15 +20,17 @@ import (
 	"github.com/ddsctl/ddsctl/labs/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/history/drive"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/script"
 	"github.com/ddsctl/ddsctl/scenarios/step"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // Lab is the part of a running lab that a scenario uses.
 type Lab interface {
-	step.Lab
+	trial.Lab
 	// Snapshots yields Snapshots until ctx ends or the lab is permanently lost.
 	Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error]
 	StartTraffic(ctx context.Context, specs ...workload.Spec) error
@@ -74,11 +76,8 @@ type Event struct {
 	Now   *telemetry.Snapshot // EventSample
 }
 
-// Limits of a run.
-const (
-	settleTimeout = time.Minute      // until the lab is steady
-	expiryAfter   = 30 * time.Second // how long after the end of the run its faults expire
-)
+// settleTimeout is how long the lab may take to become steady.
+const settleTimeout = time.Minute
 
 // ErrUnsettled means that the lab did not become steady before the first phase.
 var ErrUnsettled = errors.New("the lab did not become steady")
@@ -100,8 +99,16 @@ func Run(ctx context.Context, lab Lab, s *script.Scenario, options Options) (rec
 	}
 	seen := observe.Watch(context.WithoutCancel(ctx), lab, observe.Options{Receive: p.receive})
 	defer seen.Close()
-	steps := &step.Runner{Lab: lab, Seen: seen, Seed: seed, Expiry: p.expiry, TrafficChanged: s.Workloads != nil}
+	guard, err := trial.Begin(ctx, lab, seen, trial.Options{})
+	if err != nil {
+		return record.Record{}, err
+	}
+	defer guard.End()
+
+	steps := guard.Steps()
+	steps.Seed, steps.TrafficChanged = seed, s.Workloads != nil
 	if err = p.prepare(ctx); err == nil {
+		guard.Open(ctx)
 		err = p.settle(ctx, seen)
 	}
 	if err != nil {
@@ -114,6 +121,10 @@ func Run(ctx context.Context, lab Lab, s *script.Scenario, options Options) (rec
 	steps.Play(ctx, s.Phases, expectations, &p.record, func(e step.Event) {
 		p.tell(Event{Kind: e.Kind, Phase: e.Phase, Text: e.Text, Step: e.Step})
 	})
+	var spoilt trial.Spoilt
+	if ctx.Err() == nil {
+		spoilt = guard.Check(ctx)
+	}
 	if p.record.Error == "" { // before Undo, which ends the scenario's traffic
 		p.note(steps.HealOwn(ctx))
 		p.record.Unrecovered = unrecovered(ctx, seen, start.Time)
@@ -122,6 +133,9 @@ func Run(ctx context.Context, lab Lab, s *script.Scenario, options Options) (rec
 	p.record.Histories = histories.wait(ctx, p.record.Faults)
 	p.note(p.record.Draw(s.Figures))
 	p.record.Judge(expectations)
+	if spoilt.Cause != "" {
+		p.record.Spoil(spoilt.Since, spoilt.Why)
+	}
 	p.tell(Event{Kind: EventEnd, Text: string(p.record.Verdict)})
 	return p.record, nil
 }
@@ -151,11 +165,6 @@ func (p *player) tell(e Event) {
 func (p *player) receive(s telemetry.Snapshot) telemetry.Snapshot {
 	p.tell(Event{Kind: EventSample, Now: &s})
 	return telemetry.ForGrading(s)
-}
-
-// expiry returns the time until shortly after the planned end of the run.
-func (p *player) expiry() time.Duration {
-	return max(p.script.Length()-time.Since(p.record.Start), 0) + expiryAfter
 }
 
 // note keeps the first error of the run.
@@ -201,10 +210,15 @@ func (p *player) settle(ctx context.Context, seen *observe.Buffer) error {
 		}
 		return reached
 	})
-	if err != nil {
-		return fmt.Errorf("%w: %s: %w", ErrUnsettled, cmp.Or(calm.Why(), "too few Snapshots arrived"), err)
+	if err == nil {
+		return nil
 	}
-	return nil
+
+	why := cmp.Or(calm.Why(), "too few Snapshots arrived")
+	if hostload.ExcusesLateness(hostload.Of(seen.Since(time.Time{}))) {
+		why += ", and " + hostload.Mark
+	}
+	return fmt.Errorf("%w: %s: %w", ErrUnsettled, why, err)
 }
 
 // unrest returns why a lab is not steady, or "" if it is.

@@ -24,11 +24,13 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/record"
 	"github.com/ddsctl/ddsctl/scenarios/script"
 	"github.com/ddsctl/ddsctl/scenarios/step"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // sandbox is a lab in memory. A third of its requests fail while a fault is active.
 type sandbox struct {
 	step.NoSender
+	trial.Alone
 
 	mu     sync.Mutex
 	rate   float64
@@ -133,7 +135,7 @@ func (s *sandbox) Heal(ctx context.Context, ids ...string) error {
 	return nil
 }
 
-func (*sandbox) Faults(context.Context) ([]telemetry.Fault, error) { return nil, errors.ErrUnsupported }
+func (s *sandbox) Faults(context.Context) ([]telemetry.Fault, error) { return s.now().Faults, nil }
 
 func (s *sandbox) HealAll(ctx context.Context) error {
 	s.mu.Lock()
@@ -247,7 +249,7 @@ func TestAShardIsKilledAndHealed(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, expect.Holds, run.Verdict, "%+v", run.Expectations)
 		require.Equal(t, []string{"0s steady 5s", "5s loss 5s", "5s loss kill redis-2", "10s recovery 5s", "10s recovery heal kill"}, events)
-		require.Equal(t, []string{"restore traffic", "inject kill redis-2 for 40s", "heal kill redis-2"}, lab.said)
+		require.Equal(t, []string{"restore traffic", "inject kill redis-2 for 2m0s", "heal kill redis-2"}, lab.said)
 		require.InDelta(t, 15, run.Duration().Seconds(), 1)
 		require.Len(t, run.Faults, 1)
 		require.Equal(t, "f1", run.Steps[0].Fault)

@@ -19,6 +19,8 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/figure"
 	"github.com/ddsctl/ddsctl/scenarios/history"
+	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
+	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 )
 
 // Version is the version of the format that Encode writes.
@@ -63,7 +65,7 @@ type Record struct {
 	Verdict expect.Verdict `json:"verdict"`
 	// Interrupted is set if the run was stopped early. The record then contains the results up to that time.
 	Interrupted bool   `json:"interrupted,omitempty"`
-	Error       string `json:"error,omitempty"` // why the run stopped early
+	Error       string `json:"error,omitempty"` // why the run stopped early, or what has disturbed it
 	// Unrecovered says what was still wrong with the lab after the run's faults were healed. It changes no verdict.
 	Unrecovered string `json:"unrecovered,omitempty"`
 	// Refused are the connections to the outside that the private copy has tried to open.
@@ -113,7 +115,7 @@ type Phase struct {
 const (
 	Done    = "done"
 	Failed  = "failed"  // was tried, but failed
-	Skipped = "skipped" // its condition was not met in time
+	Skipped = "skipped" // its condition was not met in time, or its result is unknown
 )
 
 // Step is a step of the scenario.
@@ -181,20 +183,43 @@ func (r Record) Run() expect.Run {
 	return run
 }
 
-// Judge judges the expectations over the record, and sets Expectations and Verdict. If a fault had no verified effect,
-// expectations that hold become unknown, because they prove nothing about a broken system.
+// Judge judges the expectations over the record, and sets Expectations and Verdict. An expectation is unknown if a busy
+// machine can have changed its verdict.
 func (r *Record) Judge(expectations []expect.Expectation) {
 	run := r.Run()
 	r.Expectations = nil
-	blunt := slices.IndexFunc(r.Faults, func(f Fault) bool { return f.Verified == "no" })
 	for _, e := range expectations {
 		result := e.Judge(run)
-		if blunt >= 0 && result.Verdict == expect.Holds && result.To > r.Faults[blunt].Start {
-			result.Verdict = expect.Unknown
-			result.Why = fmt.Sprintf("the fault %s had no effect", r.Faults[blunt].Label())
+		during := observe.Recorded(r.Snapshots).Between(r.Start.Add(result.From), r.Start.Add(result.To))
+		if waits := hostload.Of(during); e.InDoubt(result, waits) {
+			result.Verdict, result.Why, result.Busy = expect.Unknown, waits.Warning(), true
 		}
 		r.Expectations = append(r.Expectations, result)
 	}
+	r.Conclude()
+}
+
+// Spoil makes the results unknown that a disturbance can have changed. A history's violation stands, because it shows
+// a flaw whatever has brought it about.
+func (r *Record) Spoil(since time.Time, why string) {
+	at := since.Sub(r.Start)
+	for i, e := range r.Expectations {
+		if e.To > at {
+			r.Expectations[i].Verdict, r.Expectations[i].Why = expect.Unknown, why
+		}
+	}
+	for i, s := range r.Steps {
+		if s.State == Failed && s.At+s.Took > at {
+			r.Steps[i].State = Skipped
+		}
+	}
+	for i := range r.Histories {
+		if h := &r.Histories[i].Result; h.Verdict == expect.Holds {
+			h.Verdict, h.Why = expect.Unknown, append(h.Why, why)
+		}
+	}
+
+	r.Error = cmp.Or(r.Error, "the run proves nothing: "+why)
 	r.Conclude()
 }
 

@@ -64,13 +64,20 @@ func TestARunHoldsWhenEverythingHolds(t *testing.T) {
 	require.Equal(t, expect.Holds, r.Verdict, "%+v", r.Expectations)
 }
 
-func TestAFaultThatDidNotBiteShowsNothing(t *testing.T) {
+func TestADisturbanceLeavesOnlyTheEarlierResults(t *testing.T) {
 	r := cutRun("no")
-	r.Judge(compile(t, "errors == 0 during steady", "errors > 40% between cut and heal", "errors > 99% between cut and heal"))
+	r.Judge(compile(t, "errors == 0 during steady", "errors > 40% between cut and heal", "errors > 99% after cut"))
+	r.Steps[len(r.Steps)-1].State = Failed
+	r.Histories = []History{{Result: history.Result{Verdict: expect.Holds}}}
+
+	r.Spoil(r.Start.Add(r.Faults[0].Start), "the fault had no effect")
+
 	require.Equal(t, expect.Holds, r.Expectations[0].Verdict, "it was judged before the fault")
-	require.Equal(t, expect.Unknown, r.Expectations[1].Verdict)
-	require.Contains(t, r.Expectations[1].Why, "had no effect")
-	require.Equal(t, expect.Fails, r.Expectations[2].Verdict, "what fails, fails")
+	for _, e := range r.Expectations[1:] {
+		require.Equal(t, []any{expect.Unknown, "the fault had no effect"}, []any{e.Verdict, e.Why})
+	}
+	require.Equal(t, expect.Unknown, r.Histories[0].Result.Verdict)
+	require.Equal(t, expect.Unknown, r.Verdict)
 }
 
 func TestWhatCouldNotBeDoneNeverPasses(t *testing.T) {

@@ -15,11 +15,14 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/script"
 	"github.com/ddsctl/ddsctl/scenarios/simulate/model"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // Lab is a simulated lab without a scenario. Its time only passes while Snapshots are read. It is not safe for
 // concurrent use.
 type Lab struct {
+	trial.Alone
+
 	player *player
 	read   int // number of Snapshots that were read
 }

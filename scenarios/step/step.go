@@ -69,8 +69,8 @@ type Runner struct {
 	Seen *observe.Buffer
 	// Seed determines the targets of random faults. If it is 0, the lab chooses them.
 	Seed uint64
-	// Expiry returns how long a fault lasts if this process is killed. If it is nil, faults do not expire.
-	Expiry func() time.Duration
+	// Expiry is how long a fault lasts unless it is healed, for steps outside a trial. 0 leaves that to the Lab.
+	Expiry time.Duration
 	// TrafficChanged makes Undo restore the lab's own traffic.
 	TrafficChanged bool
 	// Latest is what the last user has got for whom a step has waited. A step with again repeats their request.
@@ -144,8 +144,8 @@ func (r *Runner) inject(ctx context.Context, s Step) Outcome {
 	if err != nil {
 		return Outcome{Err: err}
 	}
-	if spec.For == 0 && !fault.TraitsOf(spec.Kind).Instant && r.Expiry != nil {
-		spec.For, spec.Backstop = r.Expiry(), true
+	if spec.For == 0 && !fault.TraitsOf(spec.Kind).Instant && r.Expiry > 0 {
+		spec.For, spec.Backstop = r.Expiry, true
 	}
 	if spec.Random && spec.Seed == 0 && r.Seed != 0 {
 		spec.Seed = rand.New(rand.NewPCG(r.Seed, uint64(r.number))).Uint64()

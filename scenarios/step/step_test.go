@@ -115,7 +115,7 @@ func TestAStepThatCannotBeCarriedOutIsNoSuccess(t *testing.T) {
 func TestOnlyAFaultWithoutAnEndGetsABackstop(t *testing.T) {
 	withLab(t, scripted.Healthy, func(t *testing.T, r *Runner, lab *fakeLab) {
 		do(t, r, inject("kill a"))
-		r.Expiry = func() time.Duration { return time.Hour }
+		r.Expiry = time.Hour
 		do(t, r, inject("kill b"), inject("kill c --for 3s"), inject("restart d"))
 		for i, want := range []time.Duration{0, time.Hour, 3 * second, 0} {
 			assert.Equal(t, want, lab.specs[i].For, i)

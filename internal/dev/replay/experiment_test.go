@@ -48,9 +48,10 @@ func TestAReplayJudgesTheSnapshotsOfATrialAndNotItsStoredResult(t *testing.T) {
 	for want, spoil := range map[string]func(trials []*recording.Trial){
 		uselessFix:    func(trials []*recording.Trial) { *trials[fix] = *trials[placebo] },
 		usefulPlacebo: func(trials []*recording.Trial) { *trials[placebo] = *trials[fix] },
-		"there was another fault: pause redis-3": func(trials []*recording.Trial) {
-			s := &trials[fix].Basis[len(trials[fix].Basis)/2]
-			s.Faults = append(s.Faults, telemetry.Fault{ID: "other", Kind: "pause", Target: "redis-3"})
+		"the machine was busy": func(trials []*recording.Trial) {
+			for i := range trials[fix].Basis {
+				trials[fix].Basis[i].Waited = 0.4
+			}
 		},
 		"nothing was measured": func(trials []*recording.Trial) {
 			each(trials[control], func(s *telemetry.Snapshot) { s.Traffic = nil })

@@ -167,13 +167,13 @@ func (s *session) measure(ctx context.Context, c format.Check) (measurement, err
 
 func (s *session) measureOnce(ctx context.Context, c format.Check) (measurement, error) {
 	single, begin := format.Exercise{Do: &format.Do{Checks: []format.Check{c}}}, time.Now()
-	evidence, err := exercise.Collect(ctx, s.site, single, "", exercise.Options{Slug: s.brief.Slug})
+	evidence, err := exercise.Collect(ctx, s.site, single, "", exercise.Options{Slug: s.brief.Slug, HandsOff: true})
 	if err != nil {
 		return measurement{}, err
 	}
 	grade, sample := s.brief.sheet.Grade(single, evidence).Checks[0], evidence.Checks[0]
 	output, cause, _ := strings.Cut(sample.Output, causeMark)
-	if cause == causeData { // even if a fault of the check had no effect
+	if cause == causeData && !sample.WasDisturbed() { // even if a fault of the check had no effect
 		grade.Verdict, grade.Why = expect.Fails, ""
 	}
 	detail := crashlog.CutLine(s.withNames(ctx, cmp.Or(grade.Why, output)), keptLength)

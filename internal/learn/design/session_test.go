@@ -57,6 +57,10 @@ func (f *fakeSite) starved(context.Context) bool { return f.busy }
 func (*fakeSite) Heal(context.Context, ...string) error { return nil }
 func (*fakeSite) HealAll(context.Context) error         { return nil }
 
+func (*fakeSite) Reserve(context.Context) (func(), error)           { return func() {}, nil }
+func (*fakeSite) TrafficRevision(context.Context) (int64, error)    { return 0, nil }
+func (*fakeSite) Faults(context.Context) ([]telemetry.Fault, error) { return nil, nil }
+
 func (*fakeSite) address(_ context.Context, node string) (string, error) {
 	return cmp.Or(map[string]string{"shop-1": "10.0.0.2", "shop-2": "10.0.0.21"}[node], "@"+node), nil
 }

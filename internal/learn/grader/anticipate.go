@@ -8,7 +8,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
-	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
 
 // anticipation is the work on a question that goes on while the learner reads it.
@@ -72,10 +71,7 @@ func (a *anticipation) measure(ctx context.Context, env labenv.Env, l *Lab, ex f
 	defer func() { _ = opened.Close() }()
 	options := exercise.Options{Workloads: l.Workloads(), Personal: ex.Drawn != nil,
 		Progress: func(text string) { a.tell(ex, text) }}
-	var sample *exercise.Sample
-	if hostload.Slept(func() { sample = exercise.Anticipate(ctx, opened, *ex.Predict.Number, a.answered, options) }) {
-		return // the attempt measures from the start
-	}
+	sample := exercise.Anticipate(ctx, opened, *ex.Predict.Number, a.answered, options)
 	select {
 	case <-a.answered:
 		a.sample = sample

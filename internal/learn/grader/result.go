@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // SayResult prints the result of an attempt.
@@ -83,7 +84,11 @@ func tellResult(
 		if ex.Predict != nil {
 			again = "repeat your answer: it stays until it has a verdict"
 		}
-		con.Tell("   %s", hostload.Advice(again))
+		advice := hostload.Advice
+		if r.Strain == exercise.StrainDisturbed {
+			advice = trial.Advice
+		}
+		con.Tell("   %s", advice(again))
 	}
 	if points := l.Sheet().Points(ex, state); points > 0 || r.Verdict != expect.Unknown {
 		con.Tell("   %s of %d points%s", console.Points(points), r.Worth, paidWords(state))

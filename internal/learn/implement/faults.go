@@ -13,8 +13,10 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 	"github.com/ddsctl/ddsctl/scenarios/step"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // changeTimeout limits the injection or the healing of a fault, which a search does not interrupt.
@@ -138,36 +140,42 @@ func (w *recorder) heal(ctx context.Context, meant func(injected) bool, undo fun
 
 // uninterrupted finishes each injection and healing that it begins. Otherwise, a search that stops at a violation could
 // leave the program dead, which looks like a crash.
-type uninterrupted struct{ *recorder }
+type uninterrupted struct{ step.Lab }
 
 func (u uninterrupted) Inject(ctx context.Context, spec fault.Spec) ([]telemetry.Fault, error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), changeTimeout)
 	defer cancel()
-	return u.recorder.Inject(ctx, spec)
+	return u.Lab.Inject(ctx, spec)
 }
 
 func (u uninterrupted) Heal(ctx context.Context, ids ...string) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), changeTimeout)
 	defer cancel()
-	return u.recorder.Heal(ctx, ids...)
+	return u.Lab.Heal(ctx, ids...)
 }
 
 // apply injects a fault of a search, and heals it.
-func (r *containers) apply(ctx context.Context, f search.Fault) (err error) {
+func (r *containers) apply(ctx context.Context, t *trial.Trial, f search.Fault) (err error) {
 	var before engine.Container
 	if f.Moves != "" {
 		if before, err = r.lab.Node(ctx, f.Moves); err != nil {
 			return err
 		}
 	}
-	runner := step.Runner{Lab: uninterrupted{r.lab}, Seen: r.lab.buffer}
+	runner := t.Steps()
+	runner.Lab = uninterrupted{t}
+	var faults []telemetry.Fault
 	for _, s := range f.Steps {
 		if err = ctx.Err(); err == nil {
-			err = runner.Do(ctx, s).Err
+			done := runner.Do(ctx, s)
+			faults, err = append(faults, done.Faults...), done.Err
 		}
 		if err != nil {
 			break
 		}
+	}
+	if err == nil && t.Effect(ctx, faults) == wire.No {
+		err = errors.New("it had no effect")
 	}
 	if err != nil && ctx.Err() == nil && !errors.Is(err, engine.ErrUnreachable) {
 		err = search.Untried(check.FirstLine(err.Error()))

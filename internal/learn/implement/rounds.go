@@ -142,11 +142,19 @@ func (r *rounds) Begin(ctx context.Context, solo bool) error {
 		}
 	}
 	r.begun, r.solo, r.checked = true, solo, time.Time{}
-	if err := r.start(ctx, func(string) {}, r.onFlood); err != nil || solo {
+	if err := r.beginTrial(ctx, func(string) {}, r.onFlood); err != nil || solo {
 		return err
 	}
 	_, err := r.command(ctx, r.pattern.Format.Implement.Search.Users)
 	return err
+}
+
+// End implements search.Lab.
+func (r *rounds) End(ctx context.Context) error {
+	if o, isSpoilt := r.endTrial(ctx); isSpoilt {
+		return violation{outcome: o}
+	}
+	return nil
 }
 
 // command runs a command of the search, and returns its output. If it rejects the program, the error is a violation.
@@ -212,7 +220,7 @@ func (r *rounds) Apply(ctx context.Context, f search.Fault) error {
 	if f.Outcome != "" {
 		return r.applyTo(ctx, f)
 	}
-	return r.program.apply(ctx, f)
+	return r.program.apply(ctx, r.guard.Trial, f)
 }
 
 func (r *rounds) Judge(ctx context.Context) error { return r.ending(ctx, r.judge(ctx)) }

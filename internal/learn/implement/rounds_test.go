@@ -19,6 +19,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // fragileLock is a program for the catalogue's etcd-locks.
@@ -44,7 +45,7 @@ func (f *fragileLock) disturbance(until time.Time) hostload.Disturbance {
 	return f.busy
 }
 
-func (f *fragileLock) apply(_ context.Context, fault search.Fault) error {
+func (f *fragileLock) apply(_ context.Context, _ *trial.Trial, fault search.Fault) error {
 	if words := fault.Steps[0].Inject; f.seed == f.badSeed && words[0] == "pause" && words[1] == "etcd" {
 		f.violated <- struct{}{}
 	}

@@ -53,7 +53,7 @@ func (r *rounds) applyTo(ctx context.Context, f search.Fault) error {
 	if _, err := r.phase(ctx, "arrange", f.Outcome); err != nil {
 		return err
 	}
-	applied := r.program.apply(ctx, f)
+	applied := r.program.apply(ctx, r.guard.Trial, f)
 	if _, untried := errors.AsType[search.Untried](applied); applied != nil && !untried {
 		return applied
 	}
@@ -86,7 +86,7 @@ func (r *rounds) afterKill(ctx context.Context, f search.Fault) error {
 	if writes < f.Write {
 		return search.NoSuchWrite
 	}
-	if err := r.program.apply(ctx, search.Fault{Steps: f.Again}); err != nil {
+	if err := r.program.apply(ctx, r.guard.Trial, search.Fault{Steps: f.Again}); err != nil {
 		return err
 	}
 	if _, err := r.phase(ctx, "recall"); err != nil {

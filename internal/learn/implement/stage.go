@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // program is the learner's program in its lab.
@@ -26,7 +27,7 @@ type program interface {
 	awaitExit(ctx context.Context) error
 	// crash returns a failure if the program has exited.
 	crash(ctx context.Context) error
-	apply(ctx context.Context, f search.Fault) error
+	apply(ctx context.Context, t *trial.Trial, f search.Fault) error
 	compare(ctx context.Context, doing func(string)) (table string, err error)
 }
 
@@ -50,6 +51,7 @@ type tester struct {
 	output  *transcript
 	program program
 	lab     recordedLab
+	guard   *guard // nil between two runs
 
 	forAuthor   bool                  // no learner is at work, so nothing is stored
 	built       bool                  // the lab has the current version of the program
@@ -141,11 +143,15 @@ func (t *tester) script(
 	var evidence exercise.Evidence
 	o, settled, err := hostload.Settle(func(again string) (o outcome, _ hostload.Outcome, err error) {
 		t.sayAgain(again)
-		if err := t.start(ctx, doing, onFlood); err != nil {
+		if err := t.beginTrial(ctx, doing, onFlood); err != nil {
 			return o, hostload.Inconclusive, err
 		}
 		doing("checking")
-		if evidence, o, err = t.check(ctx, stage); err != nil || o.verdict == expect.Holds {
+		evidence, o, err = t.check(ctx, stage)
+		if spoilt, isSpoilt := t.endTrial(ctx); isSpoilt && err == nil {
+			return spoilt, hostload.Inconclusive, nil
+		}
+		if err != nil || o.verdict == expect.Holds {
 			return o, hostload.Held, err
 		}
 		if o.Outcome() == hostload.Missed {
@@ -185,7 +191,7 @@ func (t *tester) check(
 	options := exercise.Options{Slug: t.pattern.Slug, Repeating: t.sayAgain}
 	for _, check := range stage.Checks() {
 		single := format.Exercise{ID: stage.ID, Do: &format.Do{Checks: []format.Check{check}}}
-		evidence, err = exercise.Collect(ctx, t.lab, single, "", options)
+		evidence, err = exercise.Collect(ctx, exercise.Guarded(t.lab, t.guard.Trial), single, "", options)
 		if err != nil {
 			return evidence, result, err
 		}

@@ -64,6 +64,10 @@ func (f *fakeProgram) Heal(context.Context, ...string) error { return nil }
 func (f *fakeProgram) HealAll(context.Context) error         { return nil }
 func (f *fakeProgram) RestoreTraffic(context.Context) error  { return nil }
 
+func (*fakeProgram) Reserve(context.Context) (func(), error)           { return func() {}, nil }
+func (*fakeProgram) TrafficRevision(context.Context) (int64, error)    { return 0, nil }
+func (*fakeProgram) Faults(context.Context) ([]telemetry.Fault, error) { return nil, nil }
+
 func (f *fakeProgram) disturbance(time.Time) hostload.Disturbance { return hostload.Disturbance{} }
 
 func (f *fakeProgram) compare(context.Context, func(string)) (string, error) {

@@ -288,8 +288,7 @@ func (m *monitor) onlySlow() bool {
 func (m *monitor) inject(ctx context.Context, c cases.Case) error {
 	m.injected = m.seen.Now()
 	m.faults, m.gone = nil, time.Time{}
-	expiry := func() time.Duration { return timeLimit + time.Minute }
-	m.steps = step.Runner{Lab: step.FaultsOnly(m.system), Expiry: expiry}
+	m.steps = step.Runner{Lab: step.FaultsOnly(m.system), Expiry: timeLimit + time.Minute}
 	if err := m.deliver(ctx, c); err != nil {
 		return fmt.Errorf("incident %d cannot be posed: %w", c.Seed, err)
 	}

@@ -21,7 +21,7 @@ import (
 type Runner interface {
 	Labs(ctx context.Context) ([]workspace.Lab, error)
 	Definition(ctx context.Context, l workspace.Lab) (*labs.Lab, bool)
-	// HealLab heals all faults of a lab.
+	// HealLab heals all faults of a lab, unless another process is measuring it.
 	HealLab(ctx context.Context, l workspace.Lab) error
 	// Connect returns a handle on a lab, which the caller closes.
 	Connect(ctx context.Context, l workspace.Lab) (LiveLab, error)
@@ -115,7 +115,12 @@ type liveFunc func(lab LiveLab, doing func(text string)) error
 // engineRunner is the runner for the labs in an engine.
 type engineRunner struct{ *workspace.Workspace }
 
-func (e engineRunner) HealLab(ctx context.Context, l workspace.Lab) error { return e.HealAll(ctx, l) }
+func (e engineRunner) HealLab(ctx context.Context, l workspace.Lab) error {
+	if err := e.RequireNoTrial(ctx, l.Name); err != nil {
+		return err
+	}
+	return e.HealAll(ctx, l)
+}
 
 func (e engineRunner) Connect(ctx context.Context, l workspace.Lab) (LiveLab, error) {
 	return e.OpenLive(ctx, l)

@@ -11,7 +11,6 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
-	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
@@ -117,13 +116,12 @@ func (d *Demonstrator) anticipate(
 	}()
 
 	var sample *exercise.Sample
-	slept := false
 	if len(n.Measure.Steps) > 0 {
-		slept = hostload.Slept(func() { sample = exercise.Anticipate(ctx, lab, n, cued, options) })
+		sample = exercise.Anticipate(ctx, lab, n, cued, options)
 	}
 
 	<-cued
-	if slept || sample == nil || sample.From.Before(begun) {
+	if sample == nil || sample.From.Before(begun) {
 		return nil
 	}
 	return sample

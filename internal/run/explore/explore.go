@@ -135,6 +135,11 @@ func exploreLab(ctx context.Context, ws *workspace.Workspace, o Options, request
 		return err
 	}
 	defer func() { _ = lab.Close() }()
+	if !o.DryRun {
+		if _, err := lab.Reserve(ctx); err != nil { // until Close, so that it also covers the traffic of --target
+			return err
+		}
+	}
 	if err := o.use(runningTraffic(ctx, lab)); err != nil {
 		return err
 	}

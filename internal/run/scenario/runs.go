@@ -111,6 +111,10 @@ func (r *scenarioRuns) one(ctx context.Context, entry script.Compare, earlier []
 		return err
 	}
 	defer func() { _ = lab.Close() }()
+	if _, err := lab.Reserve(ctx); err != nil { // until Close, so that it also covers restoring the lab
+		return err
+	}
+
 	folder, err := r.store.Create(r.found.Name, time.Now())
 	if err != nil {
 		return err
@@ -173,6 +177,11 @@ func (r *scenarioRuns) up(ctx context.Context, entry script.Compare) (*live.Lab,
 	r.traffic = r.found.Scenario.Workloads
 	request.NeedsTraffic = r.found.Scenario.Workloads == nil
 	request.Check = func(lab *labs.Lab, state engine.State) error {
+		if len(state.Containers) > 0 {
+			if err := r.ws.RequireNoTrial(ctx, lab.Project.Name); err != nil {
+				return err
+			}
+		}
 		if err := cmp.Or(r.checkModelFile(lab), r.bind(lab)); err != nil {
 			return err
 		}

@@ -35,6 +35,10 @@ type countedLab struct {
 func (*countedLab) HealAll(context.Context) error        { return nil }
 func (*countedLab) RestoreTraffic(context.Context) error { return nil }
 
+func (*countedLab) Reserve(context.Context) (func(), error)           { return func() {}, nil }
+func (*countedLab) TrafficRevision(context.Context) (int64, error)    { return 0, nil }
+func (*countedLab) Faults(context.Context) ([]telemetry.Fault, error) { return nil, nil }
+
 func (*countedLab) Traffic(context.Context) (*client.Client, error) {
 	return nil, errors.ErrUnsupported
 }

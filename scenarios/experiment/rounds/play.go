@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 	"github.com/ddsctl/ddsctl/scenarios/step"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 const (
@@ -80,9 +81,15 @@ func (p Player) Play(ctx context.Context, healthy Round) (Round, error) {
 		return r, err
 	}
 
+	aftermath, err := trial.Begin(ctx, p.Lab, p.Seen, trial.Options{})
+	if err != nil {
+		return r, err
+	}
+	defer aftermath.End()
+
 	p.Tell("healed, waiting for the recovery")
 	healed := p.Seen.Now()
-	if r.Recovery, err = p.awaitRecovery(ctx, healthy.Trial); err != nil {
+	if r.Recovery, err = p.awaitRecovery(ctx, aftermath, healthy.Trial); err != nil {
 		r.Trial.Problem, r.Trial.Service = err.Error(), nil
 		return r, context.Cause(ctx)
 	}
@@ -93,6 +100,9 @@ func (p Player) Play(ctx context.Context, healthy Round) (Round, error) {
 	r.Invariants = p.checkInvariants(ctx)
 	if !r.isBroken() {
 		r.afterwards = p.sampleOnce(ctx)
+	}
+	if spoilt := aftermath.Check(ctx); spoilt.Cause != "" {
+		r.Trial.Problem, r.Trial.Service = spoilt.Why, nil
 	}
 	return r, context.Cause(ctx)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/impact"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 	"github.com/ddsctl/ddsctl/scenarios/judge/recovery"
+	"github.com/ddsctl/ddsctl/scenarios/step"
 )
 
 const (
@@ -20,9 +21,9 @@ const (
 func (p Plan) patience() time.Duration { return max(minPatience, 2*experiment.Window(p.Experiment)) }
 
 // awaitRecovery reverts what is left of the failure, and waits until the side works as in its healthy trial.
-func (p Player) awaitRecovery(ctx context.Context, healthy experiment.Trial) (recovery.Result, error) {
+func (p Player) awaitRecovery(ctx context.Context, lab step.Lab, healthy experiment.Trial) (recovery.Result, error) {
 	healed := p.Seen.Now()
-	if err := experiment.Reset(ctx, p.Lab, p.Seen, p.Experiment); err != nil {
+	if err := experiment.Reset(ctx, lab, p.Seen, p.Experiment); err != nil {
 		return recovery.Result{Seconds: p.patience().Seconds(), Broken: err.Error()}, context.Cause(ctx)
 	}
 

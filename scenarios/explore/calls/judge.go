@@ -335,6 +335,9 @@ func (s *sweeper) gather(ctx context.Context, t Try, p plan) evidence {
 	if e.needsReload() {
 		e.reload = s.reloadPage(ctx, &e, p)
 	}
+	if s.discardIfSpoilt(ctx, &e.run) {
+		e.next.crashes = nil
+	}
 	return e
 }
 

@@ -62,7 +62,7 @@ func (s *sweeper) restartCallers(ctx context.Context, t Try, next aftermath) aft
 
 // restart restarts the nodes of some services, and returns those for which that has worked.
 func (s *sweeper) restart(ctx context.Context, services []string) (nodes []string) {
-	runner := &step.Runner{Lab: s.lab, Seen: s.seen}
+	runner := s.guard.Steps()
 	for _, n := range s.seen.Last().Nodes {
 		if isClient(n) || !slices.Contains(services, n.Service) {
 			continue
@@ -114,6 +114,7 @@ func (s *sweeper) renew(ctx context.Context, a Action) bool {
 
 func (s *sweeper) recreate(ctx context.Context) error {
 	s.seen.Close()
+	s.guard.End()
 	s.paused, s.ownExits = nil, nil
 	lab, err := s.options.Recreate(ctx)
 	if err != nil {

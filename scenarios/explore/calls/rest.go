@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/judge/invariant"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 const (
@@ -34,6 +35,7 @@ const (
 // sweeper is a Run in progress.
 type sweeper struct {
 	lab     Lab
+	guard   *trial.Trial // nil until the lab is open
 	seen    *observe.Buffer
 	options Options
 	result  Result
@@ -113,6 +115,12 @@ func (s *sweeper) open(ctx context.Context) error {
 		return s.lab.Tap(ctx, telemetry.Tap{Names: true})
 	}
 	s.seen = observe.Watch(ctx, observe.SourceFunc(tap), observe.Options{Keep: keptSnapshots})
+	guard, err := trial.Begin(ctx, s.lab, s.seen, trial.Options{})
+	if err != nil {
+		return err
+	}
+	s.guard = guard
+
 	if err := s.awaitMeasurements(ctx); err != nil {
 		return err
 	}
@@ -129,6 +137,7 @@ func (s *sweeper) open(ctx context.Context) error {
 			return fmt.Errorf("pause the workload %s: %w", name, err)
 		}
 	}
+	s.guard.Open(ctx)
 	if err := s.drain(ctx); err != nil {
 		return err
 	}
@@ -162,7 +171,28 @@ func (s *sweeper) close(ctx context.Context) (err error) {
 		}
 	}
 	s.paused = nil
+	if s.guard != nil {
+		s.guard.End()
+	}
 	return err
+}
+
+// discardIfSpoilt gives a run the error that it proves nothing, and reports whether it has done so. The sweep stops if
+// the lab may no longer be the one that was recorded.
+func (s *sweeper) discardIfSpoilt(ctx context.Context, r *run) bool {
+	if ctx.Err() != nil {
+		return false
+	}
+	spoilt := s.guard.Check(ctx)
+	if spoilt.Cause == "" || (spoilt.Cause == trial.NoEffect && r.err != nil) {
+		return false
+	}
+
+	if spoilt.Cause.Lasts() {
+		s.result.Stopped = spoilt.Why
+	}
+	r.err, r.missed, r.violations, r.crashes = spoilt.Err(), false, nil, nil
+	return true
 }
 
 // awaitMeasurements waits until the requests of the lab are read, and refuses a lab that is disturbed already.

@@ -20,8 +20,6 @@ import (
 )
 
 const (
-	// faultExpiry is how long a fault lasts if this process is killed.
-	faultExpiry = 2 * time.Minute
 	// maxChecks is how often the invariants are checked after a run, if calls happen during each check.
 	maxChecks = 3
 	// maxReportDelay is how long the wire may take to report a request whose user has the response.
@@ -94,6 +92,7 @@ func (s *sweeper) play(ctx context.Context, p plan) run {
 		s.compare(&r, after)
 		s.collect(&r)
 	}
+	s.discardIfSpoilt(ctx, &r)
 	return r
 }
 
@@ -107,7 +106,7 @@ func (s *sweeper) carryOut(ctx context.Context, p plan) run {
 	begin := s.seen.Now()
 	defer s.charge(&s.result.Spent.Steps, begin)
 	var r run
-	runner := &step.Runner{Lab: s.lab, Seen: s.seen, Expiry: func() time.Duration { return faultExpiry }}
+	runner := s.guard.Steps()
 	runner.Latest = p.repeats
 	runner.RepeatsSuccess = true
 	skipsUser := false

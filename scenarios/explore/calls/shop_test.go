@@ -21,11 +21,14 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/scenarios/history/drive"
 	"github.com/ddsctl/ddsctl/scenarios/judge/response"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // shop is a Lab for a synctest bubble. Its service api runs the function checkout for each user, and the faults on
 // requests act on the calls that this makes.
 type shop struct {
+	trial.Alone
+
 	checkout func(p *process) error
 	// login is the step that only prepares, or nil.
 	login func(p *process) error

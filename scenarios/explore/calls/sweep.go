@@ -21,12 +21,12 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/scenarios/step"
+	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
 // Lab is the part of a running lab that a sweep uses. *live.Lab implements it.
 type Lab interface {
-	step.Lab
+	trial.Lab
 	StartNode(ctx context.Context, node string) error
 	Tap(ctx context.Context, tap telemetry.Tap) iter.Seq2[telemetry.Snapshot, error]
 }

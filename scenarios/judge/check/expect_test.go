@@ -32,6 +32,9 @@ func TestAConditionIsMetOnlyByWhatWasMeasuredAfterTheCall(t *testing.T) {
 		"only before": {
 			condition: "achieved > 5/s", rates: []float64{9, 2}, late: time.Second, want: "measured 2",
 		},
+		"a gap": {
+			condition: "achieved > 5/s", rates: []float64{2}, want: "ddsctl did not see the lab for 59s",
+		},
 		"no traffic": {
 			condition: "achieved{workload=other} < 5/s", rates: []float64{0, 0}, want: "nothing was measured",
 		},

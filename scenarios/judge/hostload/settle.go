@@ -38,7 +38,7 @@ func Settle[T any](measure func(again string) (T, Outcome, error)) (T, Outcome, 
 	var missed T
 	seen, again := map[Outcome]int{}, ""
 	for try := 1; ; try++ {
-		m, o, err := awake(measure, again)
+		m, o, err := measure(again)
 		if err != nil {
 			return m, Inconclusive, err
 		}
@@ -58,14 +58,6 @@ func Settle[T any](measure func(again string) (T, Outcome, error)) (T, Outcome, 
 		}
 		again = fmt.Sprintf("%s, try %d of %d", repetitions[o], try+1, Tries)
 	}
-}
-
-// awake repeats a measurement until the machine has not slept during it.
-func awake[T any](measure func(again string) (T, Outcome, error), again string) (m T, o Outcome, err error) {
-	for Slept(func() { m, o, err = measure(again) }) {
-		again = whySlept
-	}
-	return m, o, err
 }
 
 // Advice returns what a learner is told with an unknown verdict. again is the next step, such as "check again".

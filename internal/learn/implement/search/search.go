@@ -43,6 +43,8 @@ type Lab interface {
 	Judge(ctx context.Context) error
 	// Calm checks that the program works as it did at the start.
 	Calm(ctx context.Context) error
+	// End follows each Begin. If something has disturbed the round, it returns a Violation without a verdict.
+	End(ctx context.Context) error
 }
 
 // Violation is a broken rule.
@@ -178,6 +180,10 @@ func (s *Search) run(ctx context.Context, faults script) (*round, Violation, err
 	}
 	if err == nil {
 		err = s.Lab.Calm(ctx)
+	}
+	_, isViolation := errors.AsType[Violation](err)
+	if spoilt := s.Lab.End(ctx); spoilt != nil && (err == nil || isViolation) {
+		err = spoilt
 	}
 	if violation, ok := errors.AsType[Violation](err); ok {
 		return r, violation, nil

@@ -93,6 +93,8 @@ func (l *fakeLab) Begin(_ context.Context, solo bool) error {
 	return nil
 }
 
+func (*fakeLab) End(context.Context) error { return nil }
+
 func (l *fakeLab) Apply(ctx context.Context, f Fault) (err error) {
 	if l.impossible != "" && strings.Contains(f.Text, l.impossible) {
 		return Untried("impossible")

@@ -156,6 +156,12 @@ func (f *Lab) RestoreTraffic(context.Context) error { return nil }
 // Traffic returns an error, because the lab has no traffic client.
 func (f *Lab) Traffic(context.Context) (*client.Client, error) { return nil, errors.ErrUnsupported }
 
+// Reserve always succeeds.
+func (*Lab) Reserve(context.Context) (func(), error) { return func() {}, nil }
+
+// TrafficRevision always returns 0.
+func (*Lab) TrafficRevision(context.Context) (int64, error) { return 0, nil }
+
 // Faults returns ActiveFaults.
 func (f *Lab) Faults(context.Context) ([]telemetry.Fault, error) { return f.ActiveFaults, nil }
 

@@ -217,3 +217,6 @@ func TestTheSameStepHasTheSameVerdictInScenariosAndExercises(t *testing.T) {
 		})
 	}
 }
+
+func (steadyLab) Reserve(context.Context) (func(), error)        { return func() {}, nil }
+func (steadyLab) TrafficRevision(context.Context) (int64, error) { return 0, nil }
