@@ -97,7 +97,8 @@ func TestACopyDoesNotReachTheHostThroughASocketInAMountedFolder(t *testing.T) {
 		<-accepted
 	})
 
-	replaceIn(t, filepath.Join(p.folder, "compose.yaml"), `"./app:/app:ro"`, `"./app:/app:ro", "`+folder+`:/cloudsql:ro"`)
+	const app = `"./app:/app:ro"`
+	replaceIn(t, filepath.Join(p.folder, "compose.yaml"), app, app+`, "`+folder+`:/cloudsql:ro"`)
 	scenario := []string{"scenario", "run", filepath.Join(p.folder, "calm.yaml"), "--trust"}
 	_, words, code := p.try(scenario...)
 	require.Equal(t, exit.Failed, code)

@@ -114,6 +114,8 @@ Calls to the outside:
   - TestACopyDoesNotReachTheHostThroughASocketInAMountedFolder
 
 Secrets in reports:
+  - TestAKeyInTheUserNameOfAURLIsSentButNotShown
+  - TestTheFilterKnowsTheCredentialsInOptionsHooksAndInlineConfigs
   - TestTheFilterHidesAProjectsSecretsAndNothingElse
   - TestLogsAndCommandsHaveNoSecretThatAContainerHasGot
   - TestNoFormatQuotesAResponseAndAPrivateFileDoes
