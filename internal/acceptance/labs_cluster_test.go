@@ -19,6 +19,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine/kubernetes"
 	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
+	"github.com/ddsctl/ddsctl/runtime/owner"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/record"
@@ -28,9 +29,13 @@ import (
 // .ci/kubernetes/labs.txt.
 const rowsVariable = "DDSCTL_CLUSTER_ROWS"
 
+// clusterOwner owns the labs that scripts start in a real cluster. Their namespaces end in --test.
+const clusterOwner = "test"
+
 // useCluster lets a script use the cluster that .ci/kubernetes/cluster has selected.
 func useCluster(env *testscript.Env) {
 	env.Setenv(workspace.RuntimeVariable, workspace.RuntimeKubernetes)
+	env.Setenv(owner.Variable, clusterOwner)
 	for _, name := range []string{"KUBECONFIG", workspace.ContainerdVariable} {
 		env.Setenv(name, os.Getenv(name))
 	}
@@ -102,7 +107,7 @@ func (r *clusterRun) row(t *testing.T, state string) string {
 func leftNothingInCluster(t *testing.T, project string) {
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
 	defer cancel()
-	client, err := kubernetes.New(kubernetes.Options{})
+	client, err := kubernetes.New(kubernetes.Options{Owner: clusterOwner})
 	require.NoError(t, err)
 	defer client.Close()
 	launcher := launch.New(client, launch.Options{Address: client.Address()})

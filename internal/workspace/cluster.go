@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/console/exit"
@@ -12,14 +13,38 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine/kubernetes"
 	"github.com/ddsctl/ddsctl/runtime/forward"
 	"github.com/ddsctl/ddsctl/runtime/lock"
+	"github.com/ddsctl/ddsctl/runtime/owner"
 )
 
-// prepareCluster says how a lab differs in a cluster and copies its images, if it is about to start in one.
+// connectCluster returns a client that sees the user's labs in the selected cluster.
+func (ws *Workspace) connectCluster() (*kubernetes.Client, error) {
+	name, err := owner.InCluster()
+	if err != nil {
+		return nil, err
+	}
+
+	return kubernetes.New(kubernetes.Options{Context: ws.Host, Registry: os.Getenv(registryVariable), Owner: name})
+}
+
+// prepareCluster says where and how a lab runs in a cluster, and copies its images, if it is about to start in one.
 func (ws *Workspace) prepareCluster(ctx context.Context, client Engine, lab *labs.Lab) error {
 	cluster, ok := client.(*kubernetes.Client)
 	if !ok {
 		return nil
 	}
+
+	name := lab.Project.Name
+	state, err := cluster.State(ctx, name)
+	switch {
+	case err != nil:
+		return err
+	case state.Ownerless:
+		ws.Say("note: %v; to get your own, remove it with `ddsctl lab down %s`, or choose another --name",
+			ownerlessError(name), name)
+	case len(state.Containers) == 0:
+		ws.Say("note: %s gets the namespace %s", name, state.Namespace)
+	}
+
 	if lab.Format != nil && lab.Format.Cluster != "" {
 		ws.Say("note: %s", lab.Format.Cluster)
 	}
@@ -39,7 +64,11 @@ func (ws *Workspace) ForwardPorts(ctx context.Context, project string) error {
 	if !ok {
 		return exit.Usagef("a container engine publishes ports itself")
 	}
-	held, err := lock.Try("", client.Address()+" "+project+" ports")
+	state, err := cluster.State(ctx, project)
+	if err != nil {
+		return err
+	}
+	held, err := lock.Try("", client.Address()+" "+state.UniqueName(project)+" ports")
 	if err != nil || held == nil { // another process forwards them
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"os"
 
+	"github.com/ddsctl/ddsctl/runtime/owner"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"
 )
 
@@ -59,6 +60,10 @@ func (c Config) Environ() []string {
 	env := append(os.Environ(), RuntimeVariable+"="+c.Runtime, HostVariable+"="+c.Host, LabVariable+"="+c.DefaultLab)
 	if c.Sandbox != "" {
 		env = append(env, sandboxVariable+"="+string(c.Sandbox))
+	}
+	if c.InCluster() {
+		name, _ := owner.InCluster()               // the new process reports an error
+		env = append(env, owner.Variable+"="+name) // it may have another state folder
 	}
 	if c.Host != "" && !c.InCluster() {
 		env = append(env, "DOCKER_HOST="+c.Host)

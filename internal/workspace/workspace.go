@@ -5,14 +5,12 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"os"
 
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
-	"github.com/ddsctl/ddsctl/runtime/engine/kubernetes"
 	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/status"
 	"github.com/ddsctl/ddsctl/runtime/supply"
@@ -80,7 +78,7 @@ func (ws *Workspace) Engine(ctx context.Context) (Engine, error) {
 	}
 	switch cmp.Or(ws.Runtime, RuntimeDocker) {
 	case RuntimeKubernetes:
-		client, err := kubernetes.New(kubernetes.Options{Context: ws.Host, Registry: os.Getenv(registryVariable)})
+		client, err := ws.connectCluster()
 		if err != nil {
 			return nil, err
 		}

@@ -14,6 +14,9 @@ import (
 // NoPort reports whether an error means that this machine has no free port for a connection.
 func NoPort(err error) bool { return isAny(err, noPort) }
 
+// InUse reports whether an error means that something else listens at the address.
+func InUse(err error) bool { return isAny(err, inUse) }
+
 // Refused reports whether an error means that nothing listens at the address.
 func Refused(err error) bool { return isAny(err, refused) }
 

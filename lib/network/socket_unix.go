@@ -11,6 +11,7 @@ import (
 
 var (
 	noPort      = []syscall.Errno{syscall.EADDRNOTAVAIL}
+	inUse       = []syscall.Errno{syscall.EADDRINUSE}
 	refused     = []syscall.Errno{syscall.ECONNREFUSED}
 	reset       = []syscall.Errno{syscall.ECONNRESET, syscall.EPIPE, syscall.ECONNABORTED}
 	unreachable = []syscall.Errno{syscall.EHOSTUNREACH, syscall.ENETUNREACH, syscall.EHOSTDOWN}

@@ -9,6 +9,7 @@ import (
 
 var (
 	noPort      = []syscall.Errno{windows.WSAEADDRNOTAVAIL, windows.WSAEADDRINUSE}
+	inUse       = []syscall.Errno{windows.WSAEADDRINUSE}
 	refused     = []syscall.Errno{windows.WSAECONNREFUSED}
 	reset       = []syscall.Errno{windows.WSAECONNRESET, windows.WSAECONNABORTED}
 	unreachable = []syscall.Errno{windows.WSAEHOSTUNREACH, windows.WSAENETUNREACH, windows.WSAEHOSTDOWN}

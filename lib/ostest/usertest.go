@@ -16,7 +16,7 @@ import (
 //	func TestMain(m *testing.M) { os.Exit(ostest.RunIsolated(m)) }
 
 // setting matches the variables with which users change what ddsctl does. Those that lead to an engine stay.
-var setting = regexp.MustCompile(`^(DDSCTL_(LAB|HOST|RUNTIME|REGISTRY|SANDBOX|CLASS_LINK|ETCD_PASSWORD)|` +
+var setting = regexp.MustCompile(`^(DDSCTL_(LAB|HOST|RUNTIME|REGISTRY|OWNER|SANDBOX|CLASS_LINK|ETCD_PASSWORD)|` +
 	`COMPOSE_\w+|EDITOR|VISUAL|PAGER|NO_COLOR|CLICOLOR\w*|COLORTERM|COLUMNS|LINES)$`)
 
 // RunIsolated runs a package's tests as a user who has no settings, and has never run ddsctl. It returns their exit

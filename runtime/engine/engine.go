@@ -180,6 +180,19 @@ type State struct {
 	Volumes    []Volume    `json:"volumes"`
 	// Outer contains networks of other projects that the project's containers are connected to.
 	Outer []Network `json:"outer,omitempty"`
+
+	// Namespace is where a cluster keeps the project. Several users may each have a project with the same name there.
+	Namespace string `json:"-"`
+	// Ownerless means that an earlier version has started the project in a cluster, so it may be anybody's.
+	Ownerless bool `json:"-"`
+}
+
+// UniqueName returns a name for the project that no other project in its engine has.
+func (s State) UniqueName(project string) string {
+	if s.Namespace == "" || s.Ownerless {
+		return project
+	}
+	return s.Namespace
 }
 
 // Replicas returns the number of nodes of each service that has any. Helpers are no nodes.

@@ -24,6 +24,7 @@ func Nodes(state engine.State) []engine.Container {
 // another node's network namespace has no links of its own: its name refers to the other node. The name of a service
 // refers to its replicas.
 func Topology(project string, state engine.State) wire.Topology {
+	project = state.UniqueName(project) // the wires of one machine name their tables after their projects
 	t := wire.Topology{Project: project, Nodes: map[string][]netip.Addr{}, Groups: map[string][]string{}}
 	for _, n := range slices.Concat(state.Networks, state.Outer) {
 		if len(n.Subnets) > 0 {

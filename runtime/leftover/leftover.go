@@ -29,6 +29,11 @@ type Engine interface {
 	Projects(ctx context.Context) (map[string]engine.State, error)
 }
 
+// cluster is an engine that does not list the labs of other users. What their wires use would look like remnants.
+type cluster interface {
+	Machines(ctx context.Context) ([]string, error)
+}
+
 // Kernel is the kernel of the engine's host, as seen by a wire helper.
 type Kernel interface {
 	Remnants(ctx context.Context, projects []string) ([]wire.Remnant, error)
@@ -128,6 +133,9 @@ func (p Place) Find(ctx context.Context) (Found, error) {
 		if owner.Current().Check(name, state) != nil {
 			continue
 		}
+		if state.Ownerless && len(p.Labs) == 0 {
+			continue // it may be another user's
+		}
 		held, interrupted, err := p.Life.Under(name)
 		if err != nil {
 			return found, err
@@ -139,7 +147,7 @@ func (p Place) Find(ctx context.Context) (Found, error) {
 	if len(p.Labs) > 0 {
 		return found, nil
 	}
-	if p.Kernel != nil {
+	if _, isCluster := p.Engine.(cluster); p.Kernel != nil && !isCluster {
 		if found.Kernel, err = p.Kernel.Remnants(ctx, found.running); err != nil {
 			return found, fmt.Errorf("check the kernel: %w", err)
 		}

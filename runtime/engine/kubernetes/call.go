@@ -29,8 +29,8 @@ const (
 	applyPatch     = "application/apply-patch+yaml" // JSON is valid YAML
 )
 
-// owner is the field manager that the server records for the fields that ddsctl sets.
-const owner = "ddsctl"
+// manager is the field manager that the server records for the fields that ddsctl sets.
+const manager = "ddsctl"
 
 // call sends body, unless it is nil, and decodes the response into reply, unless that is nil.
 func (c *Client) call(ctx context.Context, method, path string, query url.Values, body, reply any) error {
@@ -41,7 +41,7 @@ func (c *Client) call(ctx context.Context, method, path string, query url.Values
 func (c *Client) patch(ctx context.Context, kind, path string, body, reply any) error {
 	query := url.Values{}
 	if kind == applyPatch {
-		query.Set("fieldManager", owner)
+		query.Set("fieldManager", manager)
 		query.Set("force", "true")
 	}
 	return c.send(ctx, http.MethodPatch, path, query, kind, body, reply)

@@ -26,7 +26,7 @@ func served(t *testing.T, handler http.HandlerFunc) *Client {
 	server := httptest.NewTLSServer(handler)
 	t.Cleanup(server.Close)
 	t.Setenv("KUBECONFIG", kubetest.Config(t, server.URL, "token: secret"))
-	client, err := New(Options{})
+	client, err := New(Options{Owner: "ada"})
 	require.NoError(t, err)
 	return client
 }

@@ -1,13 +1,13 @@
 // Package kubernetes runs labs in a Kubernetes cluster. It implements the interfaces that ddsctl's packages declare for
 // a container engine.
 //
-//	client, err := kubernetes.New(kubernetes.Options{})
+//	client, err := kubernetes.New(kubernetes.Options{Owner: "ada"})
 //	state, err := client.State(ctx, "sharded-redis")
 //
-// A project is a namespace. Each container is a Pod with a scheduling gate, which is removed to start the container. A
-// network is a NetworkPolicy that lets its members connect to each other, a name is a headless Service, and a volume is
-// a claim. Configs and secrets are ConfigMaps and Secrets. Anything that a cluster cannot do is refused with its name
-// and an alternative (refuse.go).
+// A project is a namespace that belongs to one owner (owner.go). Each container is a Pod with a scheduling gate, which
+// is removed to start the container. A network is a NetworkPolicy that lets its members connect to each other, a name
+// is a headless Service, and a volume is a claim. Configs and secrets are ConfigMaps and Secrets. Anything that a
+// cluster cannot do is refused with its name and an alternative (refuse.go).
 //
 // A Pod that has ended cannot be started again. When a container is stopped or killed, a new Pod with the same name
 // therefore replaces it, held by its gate. The new Pod keeps the container's ID and records how the old one ended.
@@ -46,6 +46,9 @@ type Options struct {
 	// registry.example.org/labs. "" means that these images are already on the cluster's nodes, for example because of
 	// `kind load docker-image`.
 	Registry string
+	// Owner is the name from owner.InCluster. The client sees no projects of other owners. Without a name, it can only
+	// describe the cluster.
+	Owner string
 }
 
 // Client accesses a cluster. It is safe for concurrent use.
@@ -56,6 +59,9 @@ type Client struct {
 	context  string
 	named    bool // the user has named the context
 	registry string
+
+	owner string
+	owned sync.Map // its keys are the projects whose names refer to the owner's namespaces
 
 	pingTimeout time.Duration
 
@@ -70,7 +76,7 @@ const pingTimeout = time.Minute
 
 // New returns a client. It connects on first use; Ping checks whether the cluster responds.
 func New(options Options) (*Client, error) {
-	c := &Client{registry: strings.TrimSuffix(options.Registry, "/"), pingTimeout: pingTimeout}
+	c := &Client{registry: strings.TrimSuffix(options.Registry, "/"), owner: options.Owner, pingTimeout: pingTimeout}
 	if err := c.configure(options.Context); err != nil {
 		return nil, hint.Wrap(fmt.Errorf("%w: read the kubeconfig: %w", engine.ErrUnreachable, err),
 			"`kubectl config get-contexts` lists the clusters; select one with `kubectl config use-context NAME` or --host NAME")

@@ -21,7 +21,7 @@ import (
 func connect(t *testing.T, config string) *kubernetes.Client {
 	t.Helper()
 	t.Setenv("KUBECONFIG", config)
-	client, err := kubernetes.New(kubernetes.Options{})
+	client, err := kubernetes.New(kubernetes.Options{Owner: "test"})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, client.Close()) })
 	return client

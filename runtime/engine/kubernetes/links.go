@@ -22,14 +22,13 @@ import (
 // Links breaks the links of a project's containers with policies. It stores the project's journal of faults in a
 // ConfigMap.
 type Links struct {
-	client    *Client
-	project   string
-	namespace string
+	client  *Client
+	project string
 }
 
 // Links returns the Links of a project.
 func (c *Client) Links(project string) fault.Links {
-	return &Links{client: c, project: project, namespace: short(project)}
+	return &Links{client: c, project: project}
 }
 
 // journal is the name of the ConfigMap that contains a record for each fault, by ID.
@@ -53,8 +52,12 @@ func (l *Links) Put(ctx context.Context, r wire.Record) (wire.Record, error) {
 
 // write changes records. nil removes a record.
 func (l *Links) write(ctx context.Context, records map[string]any) error {
-	path := core(l.namespace, "configmaps", journal)
-	err := l.client.patch(ctx, mergePatch, path, map[string]any{"data": records}, nil)
+	h, err := l.client.homeOf(ctx, l.project)
+	if err != nil {
+		return err
+	}
+	path := core(h.namespace, "configmaps", journal)
+	err = l.client.patch(ctx, mergePatch, path, map[string]any{"data": records}, nil)
 	if errors.Is(err, engine.ErrNotFound) {
 		maps.DeleteFunc(records, func(_ string, text any) bool { return text == nil })
 		m := meta(l.project, journal, nil)
@@ -73,8 +76,12 @@ func (l *Links) Delete(ctx context.Context, id string) error {
 
 // Records returns the journal, oldest record first.
 func (l *Links) Records(ctx context.Context) ([]wire.Record, error) {
+	h, err := l.client.homeOf(ctx, l.project)
+	if err != nil {
+		return nil, err
+	}
 	var config kube.ConfigMap
-	err := l.client.call(ctx, http.MethodGet, core(l.namespace, "configmaps", journal), nil, nil, &config)
+	err = l.client.call(ctx, http.MethodGet, core(h.namespace, "configmaps", journal), nil, nil, &config)
 	if ignoreAbsent(err) != nil {
 		return nil, fmt.Errorf("read the journal of faults of %s: %w", l.project, err)
 	}
@@ -183,13 +190,17 @@ func (l *Links) Renew(ctx context.Context) error {
 // enforce creates a policy for each container with a cut link, and removes policies that are no longer needed. Each
 // container always has one policy or the other, so no link opens in between.
 func (l *Links) enforce(ctx context.Context, records []wire.Record) error {
-	list, err := l.client.pods(ctx, l.namespace, managed(""))
+	h, err := l.client.homeOf(ctx, l.project)
 	if err != nil {
 		return err
 	}
-	wanted := cutPolicies(l.project, l.namespace, list.Items, records)
+	list, err := l.client.pods(ctx, h.namespace, managed(""))
+	if err != nil {
+		return err
+	}
+	wanted := cutPolicies(l.project, h.namespace, list.Items, records)
 	for name, policy := range wanted {
-		if err := l.client.apply(ctx, policies(l.namespace, policy.Name), policy); err != nil {
+		if err := l.client.apply(ctx, policies(h.namespace, policy.Name), policy); err != nil {
 			return fmt.Errorf("cut links of %s: %w", name, err)
 		}
 	}
@@ -199,21 +210,21 @@ func (l *Links) enforce(ctx context.Context, records []wire.Record) error {
 			mark = yes
 		}
 		change := map[string]any{"metadata": map[string]any{"labels": map[string]any{labelCut: mark}}}
-		if err := ignoreAbsent(l.client.patch(ctx, mergePatch, core(l.namespace, "pods", pod.Name), change, nil)); err != nil {
+		if err := ignoreAbsent(l.client.patch(ctx, mergePatch, core(h.namespace, "pods", pod.Name), change, nil)); err != nil {
 			return fmt.Errorf("cut links of %s: %w", pod.Name, err)
 		}
 	}
 	var there struct {
 		Items []kube.NetworkPolicy `json:"items"`
 	}
-	if err := l.client.call(ctx, http.MethodGet, policies(l.namespace), managed(","+labelCut+"="+yes), nil, &there); err != nil {
+	if err := l.client.call(ctx, http.MethodGet, policies(h.namespace), managed(","+labelCut+"="+yes), nil, &there); err != nil {
 		return err
 	}
 	for _, policy := range there.Items {
 		if _, cut := wanted[policy.Labels[labelPod]]; cut {
 			continue
 		}
-		if err := ignoreAbsent(l.client.call(ctx, http.MethodDelete, policies(l.namespace, policy.Name), nil, nil, nil)); err != nil {
+		if err := ignoreAbsent(l.client.call(ctx, http.MethodDelete, policies(h.namespace, policy.Name), nil, nil, nil)); err != nil {
 			return fmt.Errorf("heal links of %s: %w", policy.Labels[labelPod], err)
 		}
 	}

@@ -21,23 +21,29 @@ const (
 
 // managed selects the objects that ddsctl created.
 func managed(more string) url.Values {
-	return url.Values{"labelSelector": {labelManaged + "=" + owner + more}}
+	return url.Values{"labelSelector": {labelManaged + "=" + manager + more}}
 }
 
 // namespace ensures that a project's namespace exists and returns its name. It returns an error if the existing
 // namespace was not created for the project.
 func (c *Client) namespace(ctx context.Context, project string) (string, error) {
-	name := short(project)
-	path := "/api/v1/namespaces/" + name
 	wait, cancel := context.WithTimeout(ctx, goneFor)
 	defer cancel()
 	for {
+		h, err := c.homeOf(ctx, project)
+		if err != nil {
+			return "", err
+		}
+
+		name := h.namespace
 		var there kube.Namespace
-		err := c.call(ctx, http.MethodGet, path, nil, nil, &there)
+		err = c.call(ctx, http.MethodGet, "/api/v1/namespaces/"+name, nil, nil, &there)
 		switch {
+		case errors.Is(err, engine.ErrNotFound) && h.ownerless: // it has just been deleted
 		case errors.Is(err, engine.ErrNotFound):
-			made := kube.Namespace{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Namespace"}, ObjectMeta: meta(project, project, nil)}
-			made.Name = name
+			made := kube.Namespace{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Namespace"}}
+			made.Name, made.Annotations = name, map[string]string{noteName: project}
+			made.Labels = map[string]string{labelOwner: c.owner, labelPart: short(project)}
 			if err = c.call(ctx, http.MethodPost, "/api/v1/namespaces", nil, made, nil); err == nil {
 				return name, nil
 			}
@@ -46,8 +52,8 @@ func (c *Client) namespace(ctx context.Context, project string) (string, error) 
 			}
 		case err != nil:
 			return "", fmt.Errorf("namespace %s: %w", name, err)
-		case !ofProject(there.ObjectMeta, project):
-			return "", hint.Wrap(fmt.Errorf("namespace %s already exists: %w", name, engine.ErrForeign), "use another name for the lab: --name OTHER")
+		case !isFor(there, project):
+			return "", taken(name)
 		case there.DeletionTimestamp == nil:
 			return name, nil
 		}
@@ -62,13 +68,23 @@ func (c *Client) namespace(ctx context.Context, project string) (string, error) 
 	}
 }
 
-func ofProject(m kube.ObjectMeta, project string) bool {
-	return m.Labels[labelManaged] == owner && m.Annotations[noteName] == project
+// isOurs reports whether ddsctl has created a namespace, with or without an owner.
+func isOurs(namespace kube.Namespace) bool {
+	return namespace.Labels[labelOwner] != "" || namespace.Labels[labelManaged] == manager
+}
+
+// isFor reports whether ddsctl has created a namespace for a project.
+func isFor(namespace kube.Namespace, project string) bool {
+	return isOurs(namespace) && namespace.Annotations[noteName] == project
 }
 
 // Sweep removes the namespace of a project without containers, networks and volumes. An interrupted command may leave one.
 func (c *Client) Sweep(ctx context.Context, project string) error {
-	return c.sweep(ctx, short(project))
+	h, err := c.homeOf(ctx, project)
+	if err != nil {
+		return err
+	}
+	return c.sweep(ctx, h.namespace)
 }
 
 // exists reports whether a list has an object that is not being deleted.
@@ -99,7 +115,7 @@ func (c *Client) sweep(ctx context.Context, namespace string) error {
 	}
 	var there kube.Namespace
 	err := c.call(ctx, http.MethodGet, "/api/v1/namespaces/"+namespace, nil, nil, &there)
-	if err != nil || there.Labels[labelManaged] != owner || there.DeletionTimestamp != nil {
+	if err != nil || !isOurs(there) || there.DeletionTimestamp != nil {
 		return ignoreAbsent(err)
 	}
 	err = c.call(ctx, http.MethodDelete, "/api/v1/namespaces/"+namespace, nil, deletion(there.UID, nil), nil)
@@ -124,21 +140,4 @@ func deletion(uid string, grace *int64) map[string]any {
 		options["gracePeriodSeconds"] = *grace
 	}
 	return options
-}
-
-// projects returns the names of the projects with objects created by ddsctl, by namespace.
-func (c *Client) projects(ctx context.Context) (map[string]string, error) {
-	var list struct {
-		Items []kube.Namespace `json:"items"`
-	}
-	if err := c.call(ctx, http.MethodGet, "/api/v1/namespaces", managed(""), nil, &list); err != nil {
-		return nil, fmt.Errorf("list namespaces: %w", err)
-	}
-	names := map[string]string{}
-	for _, n := range list.Items {
-		if n.DeletionTimestamp == nil {
-			names[n.Name] = n.Annotations[noteName]
-		}
-	}
-	return names, nil
 }

@@ -19,6 +19,8 @@ const (
 	labelManaged = "app.kubernetes.io/managed-by"
 	labelPart    = "app.kubernetes.io/part-of"
 	labelName    = "app.kubernetes.io/name"
+	// labelOwner is the owner name of a namespace.
+	labelOwner = "ddsctl.owner"
 	// labelPod is the name of the Pod that an object belongs to. The Pod has this label too.
 	labelPod = "ddsctl.pod"
 	// labelNetwork marks policies that represent networks.
@@ -92,13 +94,19 @@ func newKey() string {
 // short returns a name that is valid as an object's name and as the second part of a label's key. If the original name
 // is not, it is shortened and gets a hash.
 func short(name string) string {
-	label := kube.Label(name)
-	if label == name {
+	if kube.Label(name) == name {
 		return name
 	}
-	sum := sha256.Sum256([]byte(name))
-	const hash, room = 6, 50
-	return strings.TrimRight(label[:min(len(label), room)], "-") + "-" + hex.EncodeToString(sum[:])[:hash]
+	const room = 50
+	return hashed(name, room)
+}
+
+const hashLength = 6
+
+// hashed returns a valid name that consists of at most room characters of a name, a hyphen and the name's hash.
+func hashed(name string, room int) string {
+	label, sum := kube.Label(name), sha256.Sum256([]byte(name))
+	return strings.TrimRight(label[:min(len(label), room)], "-") + "-" + hex.EncodeToString(sum[:])[:hashLength]
 }
 
 func core(namespace, kind string, name ...string) string {
@@ -129,7 +137,7 @@ func engineLabels(meta kube.ObjectMeta) map[string]string {
 
 // meta returns the metadata that all objects of a project share.
 func meta(project, name string, labels map[string]string) kube.ObjectMeta {
-	m := kube.ObjectMeta{Name: short(name), Labels: map[string]string{labelManaged: owner, labelPart: short(project)},
+	m := kube.ObjectMeta{Name: short(name), Labels: map[string]string{labelManaged: manager, labelPart: short(project)},
 		Annotations: map[string]string{noteName: name}}
 	if labels != nil {
 		m.Annotations[noteLabels] = encode(labels)

@@ -188,7 +188,7 @@ func mounts(pod *kube.PodSpec, container *kube.Container, list []engine.Mount) {
 // contents stores a container's files in a ConfigMap, and its secrets in a Secret. Their owner is always root. Files
 // that should have another owner are therefore readable by every user in the container.
 func contents(namespace string, m kube.ObjectMeta, pod *kube.PodSpec, container *kube.Container, spec engine.ContainerSpec) []placed {
-	own := kube.ObjectMeta{Name: m.Name, Labels: map[string]string{labelManaged: owner, labelPart: m.Labels[labelPart], labelPod: m.Name}}
+	own := kube.ObjectMeta{Name: m.Name, Labels: map[string]string{labelManaged: manager, labelPart: m.Labels[labelPart], labelPod: m.Name}}
 	config := kube.ConfigMap{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"}, ObjectMeta: own, Data: map[string]string{}, BinaryData: map[string][]byte{}}
 	secret := kube.Secret{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Secret"}, ObjectMeta: own, Data: map[string][]byte{}, Type: kube.SecretTypeOpaque}
 	var configs, secrets []kube.KeyToPath
@@ -254,7 +254,7 @@ func published(namespace string, m kube.ObjectMeta, spec engine.ContainerSpec) [
 	if len(ports) == 0 {
 		return nil
 	}
-	own := kube.ObjectMeta{Name: short(m.Name + "-published"), Labels: map[string]string{labelManaged: owner, labelPart: m.Labels[labelPart], labelPod: m.Name}}
+	own := kube.ObjectMeta{Name: short(m.Name + "-published"), Labels: map[string]string{labelManaged: manager, labelPart: m.Labels[labelPart], labelPod: m.Name}}
 	self := map[string]string{labelPod: m.Name}
 	for _, host := range hostsOf(spec) {
 		self[labelPod] = host.name

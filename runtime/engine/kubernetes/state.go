@@ -128,11 +128,16 @@ func healthOf(pod kube.Pod, phase engine.Phase) engine.Health {
 
 // State returns all objects that ddsctl created for a project.
 func (c *Client) State(ctx context.Context, project string) (engine.State, error) {
-	return c.state(ctx, short(project))
+	h, err := c.homeOf(ctx, project)
+	if err != nil {
+		return engine.State{}, err
+	}
+	return c.state(ctx, h)
 }
 
-func (c *Client) state(ctx context.Context, namespace string) (engine.State, error) {
-	var state engine.State
+func (c *Client) state(ctx context.Context, h home) (engine.State, error) {
+	namespace := h.namespace
+	state := engine.State{Namespace: namespace, Ownerless: h.ownerless}
 	var services struct {
 		Items []kube.Service `json:"items"`
 	}
@@ -198,16 +203,16 @@ func (c *Client) ports(ctx context.Context, container *engine.Container, service
 	}
 }
 
-// Projects returns all objects that ddsctl created in the cluster, by project.
+// Projects returns the objects of the owner's projects and of those without an owner, by project.
 func (c *Client) Projects(ctx context.Context) (map[string]engine.State, error) {
 	all, err := c.all(ctx)
 	maps.DeleteFunc(all, func(_ string, s engine.State) bool { return !s.Ours() })
 	return all, err
 }
 
-// all returns everything that this package created, for any user.
+// all is like Projects, but also returns the projects that are not labs.
 func (c *Client) all(ctx context.Context) (map[string]engine.State, error) {
-	names, err := c.projects(ctx)
+	homes, err := c.homes(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -215,9 +220,9 @@ func (c *Client) all(ctx context.Context) (map[string]engine.State, error) {
 	all := map[string]engine.State{}
 	group, asking := errgroup.WithContext(ctx)
 	group.SetLimit(8)
-	for namespace, project := range names {
+	for project, h := range homes {
 		group.Go(func() error {
-			state, err := c.state(asking, namespace)
+			state, err := c.state(asking, h)
 			mu.Lock()
 			defer mu.Unlock()
 			if err == nil && !state.Empty() {

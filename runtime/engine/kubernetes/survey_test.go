@@ -29,8 +29,8 @@ func TestAnEmptyPageDoesNotEndANamespace(t *testing.T) {
 		switch query := r.URL.Query(); {
 		case r.Method == http.MethodDelete:
 			t.Error("the namespace was deleted with a Pod in it")
-		case strings.HasSuffix(r.URL.Path, "/shop"):
-			fmt.Fprintf(w, `{"metadata": {"labels": {%q: %q}}}`, labelManaged, owner)
+		case strings.HasSuffix(r.URL.Path, "/shop--ada"):
+			fmt.Fprintf(w, `{"metadata": {"labels": {%q: %q}}}`, labelOwner, "ada")
 		case !strings.HasSuffix(r.URL.Path, "/pods"):
 			fmt.Fprint(w, `{"items": []}`)
 		case query.Has("limit") && !query.Has("continue"):
