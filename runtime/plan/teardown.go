@@ -33,6 +33,9 @@ func Teardown(actual engine.State, deletion Deletion) Plan {
 	// The search starts at the dependencies, so that each removal is added after the removals it waits for.
 	for i := range containers {
 		c := &containers[i]
+		if c.Helper() == "" {
+			t.nodes = append(t.nodes, c)
+		}
 		if c.Helper() != engine.HelperClient { // its last requests do not matter, so no node waits for it
 			for _, service := range dependenciesOf(*c) {
 				t.byService[service] = append(t.byService[service], c)
@@ -132,6 +135,7 @@ type teardown struct {
 	plan      Plan
 	visited   map[string]departure           // by container ID
 	byService map[string][]*engine.Container // dependents by service, and by "\x00" and a provider's ID
+	nodes     []*engine.Container            // all containers but the helpers
 	discards  bool                           // nothing of the project stays
 }
 
@@ -151,6 +155,10 @@ func (t *teardown) visit(c *engine.Container, volumesGo bool) departure {
 	dependents := t.byService[c.Service]
 	if hasOwnGrace := step.Grace == nil; t.discards && c.Helper() == "" && !hasOwnGrace {
 		step.Grace, dependents = new(time.Duration(0)), nil
+	}
+
+	if t.discards && c.Labels[engine.LabelMachine] != "" { // a cluster kills nodes through the wire on their machine
+		dependents = t.nodes
 	}
 
 	var ended, removed []int
