@@ -55,7 +55,9 @@ func TestAColouredResultAppearsInTheBackground(t *testing.T) {
 
 func TestACommandThatReadsKeysSaysThatItIsInTheBackground(t *testing.T) {
 	t.Parallel()
-	lines := []string{"dash --replay sharded-redis", "learn sharded-redis", "lecture rate-limiting --listen 127.0.0.1:0"}
+	lines := []string{
+		"dash --replay sharded-redis", "learn sharded-redis", "lecture rate-limiting --listen 127.0.0.1:0",
+	}
 	for _, line := range lines {
 		for how, script := range inBackground(line) {
 			s := scriptInColour(t, script)

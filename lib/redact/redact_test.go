@@ -48,7 +48,8 @@ func TestAWriterFindsASecretThatArrivesInParts(t *testing.T) {
 
 func TestASecretThatStartsAnotherIsFoundOnItsOwn(t *testing.T) {
 	f := knowing("plum-T", "plum-Tiger", "plum-Tiger-4471", "plum-Tulip")
-	require.Equal(t, "xxxxx xxxxx-44 xxxxxu xxxxx plum-", f.Values("plum-Tiger-4471 plum-Tiger-44 plum-Tu plum-T plum-"))
+	got := f.Values("plum-Tiger-4471 plum-Tiger-44 plum-Tu plum-T plum-")
+	require.Equal(t, "xxxxx xxxxx-44 xxxxxu xxxxx plum-", got)
 }
 
 func TestAFilterGoesOnLearningAfterASearch(t *testing.T) {
@@ -89,6 +90,7 @@ func FuzzASecretIsHiddenInAnyText(f *testing.F) {
 	f.Add(`{"password": "a\\`, `%zz &#x; \u12 Cookie: a=; token='`)
 	f.Add("://:@ a:b@tcp(", "\xff\\\xff\\ud83dzz secret: ")
 	f.Add("an indented line:\n          ", " : : : : : \x1b[")
+	f.Add("<a b=\"c\">d</a>\nkey: |\n - '''e''' # f\n", "-----BEGIN KEY-----\npassword = \"")
 	f.Fuzz(func(t *testing.T, before, after string) {
 		const secret = "plum-Tiger-4471"
 		filter := knowing(secret)

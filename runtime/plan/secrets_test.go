@@ -18,13 +18,15 @@ func TestTheFilterKnowsTheCredentialsInOptionsHooksAndInlineConfigs(t *testing.T
 		Logging:   &types.LoggingConfig{Options: types.Options{"splunk-token": "larkspur"}},
 		PostStart: []types.ServiceHook{{Command: []string{"migrate", "--password", "spearmint"}}},
 	}
+	share := types.VolumeConfig{DriverOpts: types.Options{"o": "username=backup,password=kingfisher,ro=1"}}
 	project := &types.Project{
 		Services:    types.Services{"web": web},
-		Volumes:     types.Volumes{"share": {DriverOpts: types.Options{"o": "username=backup,password=kingfisher,ro=1"}}},
+		Volumes:     types.Volumes{"share": share},
 		Configs:     types.Configs{"inline": {Content: "requirepass tulipfield"}, "passed": {Environment: "SETTINGS"}},
 		Environment: types.Mapping{"SETTINGS": "port: 80\ntoken: rosegarden"},
 	}
 
 	const line = "marigold larkspur spearmint kingfisher tulipfield rosegarden platform backup"
-	require.Equal(t, "xxxxx xxxxx xxxxx xxxxx xxxxx xxxxx platform backup", plan.Spec{Project: project}.Secrets().Text(line))
+	secrets := plan.Spec{Project: project}.Secrets()
+	require.Equal(t, "xxxxx xxxxx xxxxx xxxxx xxxxx xxxxx platform backup", secrets.Text(line))
 }
