@@ -57,7 +57,8 @@ func TestConcurrentFirstCommandsAgreeOnTheOwnerName(t *testing.T) {
 
 func TestEveryLoginGivesAValidOwnerName(t *testing.T) {
 	for login, start := range map[string]string{
-		"ada": "ada-", `CAMPUS\Ada.Lovelace`: "adalovelace-", strings.Repeat("a", 40): "aaaaaaaaaaaa-", "": "", "李": "",
+		"ada": "ada-", `CAMPUS\Ada.Lovelace`: "adalovelace-", strings.Repeat("a", 40): "aaaaaaaaaaaa-",
+		"": "", "李": "",
 	} {
 		name, err := checked(User{Name: login}.newName(), login)
 		require.NoError(t, err)

@@ -210,21 +210,24 @@ func (l *Links) enforce(ctx context.Context, records []wire.Record) error {
 			mark = yes
 		}
 		change := map[string]any{"metadata": map[string]any{"labels": map[string]any{labelCut: mark}}}
-		if err := ignoreAbsent(l.client.patch(ctx, mergePatch, core(h.namespace, "pods", pod.Name), change, nil)); err != nil {
+		path := core(h.namespace, "pods", pod.Name)
+		if err := ignoreAbsent(l.client.patch(ctx, mergePatch, path, change, nil)); err != nil {
 			return fmt.Errorf("cut links of %s: %w", pod.Name, err)
 		}
 	}
 	var there struct {
 		Items []kube.NetworkPolicy `json:"items"`
 	}
-	if err := l.client.call(ctx, http.MethodGet, policies(h.namespace), managed(","+labelCut+"="+yes), nil, &there); err != nil {
+	cuts := managed("," + labelCut + "=" + yes)
+	if err := l.client.call(ctx, http.MethodGet, policies(h.namespace), cuts, nil, &there); err != nil {
 		return err
 	}
 	for _, policy := range there.Items {
 		if _, cut := wanted[policy.Labels[labelPod]]; cut {
 			continue
 		}
-		if err := ignoreAbsent(l.client.call(ctx, http.MethodDelete, policies(h.namespace, policy.Name), nil, nil, nil)); err != nil {
+		path := policies(h.namespace, policy.Name)
+		if err := ignoreAbsent(l.client.call(ctx, http.MethodDelete, path, nil, nil, nil)); err != nil {
 			return fmt.Errorf("heal links of %s: %w", policy.Labels[labelPod], err)
 		}
 	}

@@ -188,7 +188,7 @@ func mounts(pod *kube.PodSpec, container *kube.Container, list []engine.Mount) {
 // contents stores a container's files in a ConfigMap, and its secrets in a Secret. Their owner is always root. Files
 // that should have another owner are therefore readable by every user in the container.
 func contents(namespace string, m kube.ObjectMeta, pod *kube.PodSpec, container *kube.Container, spec engine.ContainerSpec) []placed {
-	own := kube.ObjectMeta{Name: m.Name, Labels: map[string]string{labelManaged: manager, labelPart: m.Labels[labelPart], labelPod: m.Name}}
+	own := kube.ObjectMeta{Name: m.Name, Labels: belongingTo(m)}
 	config := kube.ConfigMap{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"}, ObjectMeta: own, Data: map[string]string{}, BinaryData: map[string][]byte{}}
 	secret := kube.Secret{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Secret"}, ObjectMeta: own, Data: map[string][]byte{}, Type: kube.SecretTypeOpaque}
 	var configs, secrets []kube.KeyToPath
@@ -220,6 +220,11 @@ func contents(namespace string, m kube.ObjectMeta, pod *kube.PodSpec, container 
 		pod.Volumes = append(pod.Volumes, kube.Volume{Name: "secrets", VolumeSource: kube.VolumeSource{Secret: &kube.SecretVolumeSource{SecretName: m.Name, Items: secrets}}})
 	}
 	return list
+}
+
+// belongingTo returns the labels of an object that is created for a Pod.
+func belongingTo(pod kube.ObjectMeta) map[string]string {
+	return map[string]string{labelManaged: manager, labelPart: pod.Labels[labelPart], labelPod: pod.Name}
 }
 
 // isSecret reports whether a file is one of the service's secrets.
@@ -254,7 +259,7 @@ func published(namespace string, m kube.ObjectMeta, spec engine.ContainerSpec) [
 	if len(ports) == 0 {
 		return nil
 	}
-	own := kube.ObjectMeta{Name: short(m.Name + "-published"), Labels: map[string]string{labelManaged: manager, labelPart: m.Labels[labelPart], labelPod: m.Name}}
+	own := kube.ObjectMeta{Name: short(m.Name + "-published"), Labels: belongingTo(m)}
 	self := map[string]string{labelPod: m.Name}
 	for _, host := range hostsOf(spec) {
 		self[labelPod] = host.name
