@@ -151,11 +151,16 @@ func (s *session) objective(ctx context.Context, c format.Check) (m measurement,
 
 // measure runs a check, and repeats it if a busy machine or chance can have changed the verdict.
 func (s *session) measure(ctx context.Context, c format.Check) (measurement, error) {
+	var previous exercise.Sample
 	m, settled, err := hostload.Settle(func(again string) (measurement, hostload.Outcome, error) {
+		if previous.Spoilt != "" {
+			again += " (" + previous.Problem + ")"
+		}
 		if again != "" && !s.silent {
 			s.con.Say("measuring %q again: %s", c.Text, again)
 		}
 		m, err := s.measureOnce(ctx, withTimeouts(c))
+		previous = m.sample
 		return m, m.outcome, err
 	})
 	m.outcome = settled

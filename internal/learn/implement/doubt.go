@@ -72,6 +72,9 @@ func (o outcome) Outcome() hostload.Outcome {
 
 // sayAgain announces a repetition. again is "" in the first try.
 func (t *tester) sayAgain(again string) {
+	if again != "" && t.disturbed != "" {
+		again += " (" + t.disturbed + ")"
+	}
 	if again != "" {
 		t.con.Say("measuring again: %s", again)
 	}

@@ -46,5 +46,6 @@ func (t *tester) endTrial(ctx context.Context) (_ outcome, isSpoilt bool) {
 		return outcome{}, false
 	}
 	spoilt := g.Check(ctx, trial.NoEffect)
+	t.disturbed = spoilt.Why
 	return outcome{verdict: expect.Unknown, why: spoilt.Why}, spoilt.Cause != ""
 }

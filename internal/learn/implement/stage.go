@@ -52,6 +52,8 @@ type tester struct {
 	program program
 	lab     recordedLab
 	guard   *guard // nil between two runs
+	// disturbed is what has spoilt the last run, or "".
+	disturbed string
 
 	forAuthor   bool                  // no learner is at work, so nothing is stored
 	built       bool                  // the lab has the current version of the program
