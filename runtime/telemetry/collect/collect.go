@@ -100,9 +100,6 @@ func Watch(ctx context.Context, e Engine, options Options) iter.Seq2[telemetry.S
 			case <-ctx.Done():
 				return
 			case now := <-ticker.C:
-				if time.Since(now) > options.Interval { // after a suspension, the data is newer than the tick
-					now = time.Now()
-				}
 				if !yield(c.snapshot(assembler, now), nil) {
 					return
 				}

@@ -100,7 +100,7 @@ func targetsOf(windows []telemetry.Traffic, own []telemetry.TargetTraffic) (targ
 func withTotals(s telemetry.Steady, from, to telemetry.Traffic) telemetry.Steady {
 	seconds := to.Since.Sub(from.Since).Seconds()
 	restarted := to.TotalSucceeded < from.TotalSucceeded || to.TotalFailed < from.TotalFailed
-	if from.Since.IsZero() || seconds <= 0 || restarted {
+	if from.Since.IsZero() || seconds <= 0 || restarted || arrivedInABurst(from, to) {
 		return s
 	}
 
@@ -113,4 +113,16 @@ func withTotals(s telemetry.Steady, from, to telemetry.Traffic) telemetry.Steady
 	s.Achieved = float64(s.Completed) / seconds
 	s.Succeeded = float64(succeeded) / seconds
 	return s
+}
+
+// arrivedInABurst reports whether the client has made two reports much further apart than they have arrived. After
+// ddsctl was suspended, the reports of that whole time arrive at once.
+func arrivedInABurst(from, to telemetry.Traffic) bool {
+	const maxJitter = 2 * time.Second
+	if from.Due == nil || to.Due == nil {
+		return false
+	}
+
+	made := time.Duration(to.Due.To-from.Due.To) * time.Millisecond
+	return made > to.Since.Sub(from.Since)+maxJitter
 }
