@@ -97,7 +97,7 @@ func (f *parsedFile) define(root *yaml.Node) {
 func (l *loading) misplacedSpaces(severity diag.Severity) (problems diag.Problems) {
 	for _, file := range l.parsed {
 		for found := range diag.MisplacedSpace(file.data) {
-			problem := file.source.Problem(found.Line, found.Column, 1, "there is %s", found)
+			problem := file.source.SpaceProblem(found)
 			problem.Severity = severity
 			problems = append(problems, problem)
 		}

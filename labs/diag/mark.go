@@ -124,12 +124,30 @@ const maxShown = 4096
 // Problem returns a problem that marks width characters from line and column. If line is 0, the problem concerns the
 // whole file. If the line has a character that looks like a space or is invisible, the text names it.
 func (s *Source) Problem(line, column, width int, format string, args ...any) Problem {
-	p := Problem{File: s.Name, Line: line, Column: column, Severity: Error, Text: fmt.Sprintf(format, args...)}
-	if line < 1 || line > len(s.lines) || len(s.lines[line-1]) > maxShown {
-		return p
+	text := fmt.Sprintf(format, args...)
+	if s.isShown(line) {
+		if found, ok := OddSpacesIn(s.lines[line-1]); ok {
+			text += "; the line has " + found.String()
+		}
 	}
-	if found, ok := OddSpacesIn(s.lines[line-1]); ok && !strings.Contains(p.Text, "(U+") {
-		p.Text += "; the line has " + found.String()
+	return s.mark(line, column, width, text)
+}
+
+// SpaceProblem returns the problem of a character that looks like a space or is invisible.
+func (s *Source) SpaceProblem(found OddSpace) Problem {
+	return s.mark(found.Line, found.Column, 1, "there is "+found.String())
+}
+
+// isShown reports whether a line exists, and is short enough for an excerpt.
+func (s *Source) isShown(line int) bool {
+	return line >= 1 && line <= len(s.lines) && len(s.lines[line-1]) <= maxShown
+}
+
+// mark returns a problem with its excerpt.
+func (s *Source) mark(line, column, width int, message string) Problem {
+	p := Problem{File: s.Name, Line: line, Column: column, Severity: Error, Text: message}
+	if !s.isShown(line) {
+		return p
 	}
 	text := printable(s.lines[line-1])
 	length := utf8.RuneCountInString(text)

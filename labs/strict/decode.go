@@ -66,7 +66,7 @@ func (d *decoder) withSpaces(data []byte) diag.Problems {
 	}
 	for found := range diag.MisplacedSpace(data) {
 		if !marked[found.Line] {
-			problems = append(problems, d.source.Problem(found.Line, found.Column, 1, "there is %s", found))
+			problems = append(problems, d.source.SpaceProblem(found))
 		}
 	}
 	return problems
