@@ -105,7 +105,7 @@ func (a Assignment) Excuses(who Student) bool {
 // Check returns an error if an assignment is invalid. The error wraps ErrMalformed.
 func (a Assignment) Check() error {
 	bad := func(format string, args ...any) error {
-		return fmt.Errorf("%w assignment: %s", ErrMalformed, fmt.Sprintf(format, args...))
+		return malformed("assignment: %s", fmt.Sprintf(format, args...))
 	}
 	switch {
 	case !ID(a.Name):

@@ -28,6 +28,14 @@ const (
 // ErrMalformed means that a submission or a name is invalid.
 var ErrMalformed = errors.New("malformed")
 
+// MalformedError is an ErrMalformed with its reason, such as "name: it is empty".
+type MalformedError struct{ Reason string }
+
+func (e MalformedError) Error() string { return ErrMalformed.Error() + " " + e.Reason }
+func (MalformedError) Unwrap() error   { return ErrMalformed }
+
+func malformed(format string, args ...any) error { return MalformedError{fmt.Sprintf(format, args...)} }
+
 var (
 	keyPattern = regexp.MustCompile(`^[0-9a-f]{32}$`)
 	idPattern  = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
@@ -45,7 +53,7 @@ func StudentID(text string) bool { return whoPattern.MatchString(text) }
 // Check returns an error if a submission is invalid. The error wraps ErrMalformed.
 func (s Submission) Check() error {
 	bad := func(format string, args ...any) error {
-		return fmt.Errorf("%w submission: %s", ErrMalformed, fmt.Sprintf(format, args...))
+		return malformed("submission: %s", fmt.Sprintf(format, args...))
 	}
 	pieces := len(s.Evidence) + len(s.Parts) + len(s.Attempts)
 	switch {

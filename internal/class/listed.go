@@ -41,7 +41,7 @@ type Accounts struct {
 // Clean returns the student in the stored form, or an error if something is invalid.
 func (l Listed) Clean() (Listed, error) {
 	if strings.TrimSpace(l.Name) == "" {
-		return l, fmt.Errorf("%w student: the name is missing", ErrMalformed)
+		return l, malformed("student: the name is missing")
 	}
 	name, err := Name(l.Name)
 	if err != nil {
@@ -55,11 +55,12 @@ func (l Listed) Clean() (Listed, error) {
 		valid := utf8.ValidString(*text)
 		*text = withoutStrayMarks(*text)
 		if !valid || utf8.RuneCountInString(*text) > maxField || strings.ContainsFunc(*text, func(r rune) bool { return !printable(r) }) {
-			return l, fmt.Errorf("%w student: the %s of %s is too long, or has characters that cannot be printed", ErrMalformed, what, name)
+			return l, malformed("student: the %s of %s is too long, or has characters that cannot be printed",
+				what, name)
 		}
 	}
 	if at := strings.Index(l.Email, "@"); l.Email != "" && (at < 1 || at == len(l.Email)-1 || strings.ContainsAny(l.Email, " ,;<>")) {
-		return l, fmt.Errorf("%w student: %q is not an e-mail address", ErrMalformed, l.Email)
+		return l, malformed("student: %q is not an e-mail address", l.Email)
 	}
 	return l, nil
 }

@@ -1,7 +1,6 @@
 package class
 
 import (
-	"fmt"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -13,24 +12,25 @@ import (
 // Name returns a student's name in its stored form, or an error if it is invalid.
 func Name(text string) (string, error) {
 	if !utf8.ValidString(text) {
-		return "", fmt.Errorf("%w name: it is not valid UTF-8", ErrMalformed)
+		return "", malformed("name: it is not valid UTF-8")
 	}
 	name := strings.Join(strings.Fields(norm.NFC.String(withoutStrayMarks(text))), " ")
 	switch {
 	case name == "":
-		return "", fmt.Errorf("%w name: it is empty", ErrMalformed)
+		return "", malformed("name: it is empty")
 	case utf8.RuneCountInString(name) > MaxName:
-		return "", fmt.Errorf("%w name: the maximum is %d characters", ErrMalformed, MaxName)
+		return "", malformed("name: the maximum is %d characters", MaxName)
 	}
 	for _, r := range name {
 		// Invisible characters, and those that change the writing direction, could make one name look like another.
 		if !printable(r) || unicode.In(r, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector) || r == brailleBlank {
-			return "", fmt.Errorf("%w name: the invisible character %U is not allowed; type the name again", ErrMalformed, r)
+			return "", malformed("name: the invisible character %U is not allowed; type the name again", r)
 		}
 	}
 	for word := range strings.FieldsFuncSeq(name, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsMark(r) }) {
 		if a, b := alphabets(word); b != "" {
-			return "", fmt.Errorf("%w name: %q mixes %s and %s letters, which look alike; type it again on one keyboard", ErrMalformed, word, a, b)
+			return "", malformed("name: %q mixes %s and %s letters, which look alike; type it again on one keyboard",
+				word, a, b)
 		}
 	}
 	return name, nil

@@ -2,6 +2,7 @@ package roster
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -79,7 +80,7 @@ func (r *reading) addStudent(e entry, damage string) {
 		r.problem(e, damage)
 		return
 	case err != nil:
-		r.problem(e, strings.TrimPrefix(err.Error(), class.ErrMalformed.Error()+" "))
+		r.problem(e, reasonOf(err))
 		return
 	case strings.ContainsRune(e.Name, utf8.RuneError):
 		r.note("%s: letters of %s were lost when the file was saved in another encoding", e.place(), e.Name)
@@ -87,6 +88,14 @@ func (r *reading) addStudent(e entry, damage string) {
 		r.note("%s: the number %s keeps its separators; if a spreadsheet has added them, format the column as text", e.place(), e.Number)
 	}
 	r.entries = append(r.entries, e)
+}
+
+// reasonOf returns what is wrong with a student.
+func reasonOf(err error) string {
+	if malformed, ok := errors.AsType[class.MalformedError](err); ok {
+		return malformed.Reason
+	}
+	return err.Error()
 }
 
 // swallowed reports whether two stray quotes have made one name of several lines.
