@@ -205,7 +205,16 @@ type Check struct {
 	// Accurate reports whether a predicted number is well within its tolerance, and not merely close enough.
 	Accurate bool `json:"-"`
 
+	guess    string           // a predicted number as Text shows it, or ""
 	mistake  string           // the key of a wrong answer among the question's misconceptions
 	timedOut bool             // grading has run out of time, so another try can give a verdict
 	weight   hostload.Outcome // of a failure that was weighed
+}
+
+// AsNewAnswer returns the check of a number for a learner who has already seen a result, so that it is no prediction.
+func (c Check) AsNewAnswer() Check {
+	if c.guess != "" {
+		c.Text = "your new answer: " + c.guess
+	}
+	return c
 }

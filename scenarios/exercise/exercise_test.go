@@ -177,8 +177,9 @@ func TestAWrongNumberShowsHowItWasReadAndInWhichDirectionItIsOff(t *testing.T) {
 	for answer, want := range map[string][2]string{"1/2": {"50 %", "high"}, "10 percent": {"10 %", "low"}} {
 		check := attempt(t, &sandbox{}, number(), answer, Options{}).WithoutSolution(number()).Checks[0]
 		wrong := Check{Text: "your prediction: " + want[0], Verdict: expect.Fails, Why: "too " + want[1]}
-		wrong.mistake = want[1]
+		wrong.guess, wrong.mistake = want[0], want[1]
 		require.Equal(t, wrong, check, answer)
+		require.Equal(t, "your new answer: "+want[0], check.AsNewAnswer().Text)
 	}
 }
 

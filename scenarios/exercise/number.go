@@ -16,15 +16,20 @@ import (
 // whyUnlike is the reason why a measurement that is far from the author's number grades no answer.
 const whyUnlike = "this machine has measured something else than the lab usually shows, so no answer is graded"
 
+// predictionCheck returns the check of a predicted number, without a verdict.
+func predictionCheck(guess string) Check {
+	return Check{Text: "your prediction: " + guess, Verdict: expect.Unknown, guess: guess}
+}
+
 func gradeNumber(ex format.Exercise, e Evidence) Check {
 	n := ex.Predict.Number
-	c := Check{Text: "your prediction: " + e.Answer, Verdict: expect.Unknown}
+	c := predictionCheck(e.Answer)
 	guess, err := parseNumber(e.Answer, n.Unit)
 	if err != nil || e.Measure == nil {
 		c.Why = "nothing was measured"
 		return c
 	}
-	c.Text = strings.TrimSpace("your prediction: " + strconv.FormatFloat(guess, 'f', -1, 64) + " " + n.Unit)
+	c = predictionCheck(strings.TrimSpace(strconv.FormatFloat(guess, 'f', -1, 64) + " " + n.Unit))
 	if c.Why = spoiled(*e.Measure); c.Why != "" {
 		return c
 	}

@@ -3,7 +3,6 @@ package grader
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
@@ -66,7 +65,7 @@ func tellResult(
 	r := grade.WithoutSolution(ex)
 	if hasSeenResult(ex, r, state) {
 		r.Checks = slices.Clone(r.Checks)
-		r.Checks[0].Text = strings.Replace(r.Checks[0].Text, "your prediction", "your new answer", 1)
+		r.Checks[0] = r.Checks[0].AsNewAnswer()
 	}
 	con.Tell("%s  %s", con.Mark(r.Verdict), ex.Title)
 	tellChecks(con, ex, withFindings(l.nameInCommands(), ex, r, grade.Evidence))
