@@ -115,6 +115,27 @@ func encoded(t *testing.T, snapshots []telemetry.Snapshot, look theme.Options, w
 	return canvas.Encode(&used.Palette)
 }
 
+func TestAStillOfTheLabIsWhatALessonShowsAboveItsText(t *testing.T) {
+	plain := &cell.Palette{Plain: true}
+	for name := range recordings {
+		snapshots := recorded(t, name)
+		o := replayed(snapshots, theme.Options{})
+		page, _, err := StillLesson(t.Context(), o, Subject{}, 80, 29, len(snapshots))
+		require.NoError(t, err)
+		above, _, hasText := strings.Cut(page.Encode(plain), "\n─ learn ─")
+		require.True(t, hasText, name)
+		_, want, _ := strings.Cut(above, "\n")
+
+		lab, err := StillLab(t.Context(), o, Subject{}, 80, 29, len(snapshots))
+
+		require.NoError(t, err)
+		want = strings.TrimRight(want, "\n ")
+		require.Equal(t, want, strings.TrimRight(lab.Encode(plain), "\n "), name)
+		_, rows := lab.Size()
+		require.Equal(t, strings.Count(want, "\n")+1, rows, name)
+	}
+}
+
 func TestGoldenFrames(t *testing.T) {
 	for name := range recordings {
 		snapshots := recorded(t, name)

@@ -28,18 +28,46 @@ func Still(ctx context.Context, o Options, width, height, snapshots int) (*cell.
 func StillLesson(ctx context.Context, o Options, subject Subject, width, height, snapshots int) (
 	canvas *cell.Canvas, look *theme.Theme, err error,
 ) {
-	return still(ctx, o, width, height, snapshots, func(m *Model) *cell.Canvas {
-		l := lesson.New()
-		l.Subject, l.Prompt, l.Result = subject, "Enter: continue", m.lab.Recorded.Result
-		if step := m.lab.Recorded.Current(); step != nil && step.Found != nil {
-			l.Begun = step.Found.From
-		}
+	return still(ctx, o, width, height, snapshots, func(m *Model) *cell.Canvas { return m.lessonFrame(subject) })
+}
 
-		m.services.Lessons.Put(m.lab.Project(), l)
-		m.lab.Recorded = lab.Recorded{}
-		m.tabs.Open(page.Learn)
-		return m.Frame()
+// StillLab is like StillLesson, but returns only the rows between the header and the text, without empty ones at the
+// end.
+func StillLab(ctx context.Context, o Options, subject Subject, width, height, snapshots int) (*cell.Canvas, error) {
+	canvas, _, err := still(ctx, o, width, height, snapshots, func(m *Model) *cell.Canvas {
+		const header = 1
+		frame := m.lessonFrame(subject)
+		end := max(header, m.page().Status().TextRow)
+		for end > header && isEmptyRow(frame, end-1) {
+			end--
+		}
+		return frame.Rows(header, end)
 	})
+	return canvas, err
+}
+
+func isEmptyRow(c *cell.Canvas, y int) bool {
+	width, _ := c.Size()
+	for x := range width {
+		if c.At(x, y).Shown() != ' ' {
+			return false
+		}
+	}
+	return true
+}
+
+// lessonFrame draws the page of a lesson that has no text.
+func (m *Model) lessonFrame(subject Subject) *cell.Canvas {
+	l := lesson.New()
+	l.Subject, l.Prompt, l.Result = subject, "Enter: continue", m.lab.Recorded.Result
+	if step := m.lab.Recorded.Current(); step != nil && step.Found != nil {
+		l.Begun = step.Found.From
+	}
+
+	m.services.Lessons.Put(m.lab.Project(), l)
+	m.lab.Recorded = lab.Recorded{}
+	m.tabs.Open(page.Learn)
+	return m.Frame()
 }
 
 // still waits for the Snapshots, and then calls draw once.

@@ -162,10 +162,9 @@ func (p *part) frame(ctx context.Context, step moment.Step, seen []telemetry.Sna
 		session.Views = p.lab.Format.Views
 	}
 	subject := tui.Subject{View: step.View, Nodes: step.Nodes}
-	canvas, _, err := tui.StillLesson(ctx, tui.Options{Session: session}, subject, slide.Width, lessonRows, len(seen))
+	canvas, err := tui.StillLab(ctx, tui.Options{Session: session}, subject, slide.Width, lessonRows, len(seen))
 	if err != nil {
 		return slide.Plain("the lab cannot be drawn: "+err.Error(), cell.Dim)
 	}
-	above, _, _ := strings.Cut(canvas.Encode(&cell.Palette{Plain: true}), "\n─ learn ─")
-	return slide.Picture(canvas)[1 : 1+strings.Count(strings.TrimRight(above, "\n "), "\n")]
+	return slide.Picture(canvas)
 }

@@ -60,6 +60,8 @@ type Status struct {
 	Card, NoFigures bool
 	// Focus are the services or nodes that the topology highlights.
 	Focus []string
+	// TextRow is the row of the screen in which the text of a lesson began when it was last drawn.
+	TextRow int
 	// ShowsLogs is set if new log lines need a new frame.
 	ShowsLogs bool
 	// ShowsOutput is set if the page has a place for the output of commands, and Job is the one that it shows there.

@@ -24,6 +24,7 @@ type learn struct {
 	nodes  panel.Nodes
 	whole  *topology.View // is never drawn: it measures what fits without a focus
 	rows   int            // that the text had when it was last drawn
+	top    int            // the row of the screen in which it then began
 	covers bool           // the text then had the place of the lab or the card
 }
 
@@ -73,6 +74,7 @@ func (p *learn) Status() page.Status {
 		Card:      p.resultCard() != nil,
 		NoFigures: p.whyNoFigures() != "",
 		Focus:     p.step().Subject.Nodes,
+		TextRow:   p.top,
 	}
 	if l := p.prompting(); l != nil {
 		status.Prompt = prompt{p, l}
@@ -123,6 +125,7 @@ func (p *learn) Draw(r cell.Region) {
 	body := r.Sub(0, 1, r.W, r.H-textFrame)
 	l.Text.Draw(body)
 	p.rows = body.H
+	p.top = r.Place().Y
 	p.Screen.OnMouse(body, nil, func(by int) { l.Text.Move(3 * by) })
 	prompt{p, l}.drawLine(r.Sub(0, r.H-1, r.W, 1))
 }
