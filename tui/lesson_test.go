@@ -11,6 +11,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/lib/draw/picture"
 	"github.com/ddsctl/ddsctl/lib/draw/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -123,13 +124,13 @@ func TestQClosesATextAtOnceButWaitsForEnterInALesson(t *testing.T) {
 }
 
 func TestTheKeysAtThePromptNeverCoverALongActivity(t *testing.T) {
-	for activity, hasKeys := range map[string]bool{
+	for text, hasKeys := range map[string]bool{
 		"check 2 of 6: dictionary-2 restarts; measuring, 15 s left": false,
 		"lab  restoring the lab":                                    true,
 	} {
 		m := playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page LessonScreen) {
 			_, _ = page.Ask(ctx, "[Enter: check] ")
-			page.Progress().(interface{ Status(text string) }).Status(activity)
+			page.Progress().(interface{ Status(activity.Activity) }).Status(activity.Activity{Text: text})
 			<-ctx.Done()
 		})
 
@@ -137,8 +138,8 @@ func TestTheKeysAtThePromptNeverCoverALongActivity(t *testing.T) {
 		for m.lab.Lesson().Activity() == "" {
 			m.update(m.lab.Lesson().Next()())
 		}
-		require.Contains(t, m.plain(), activity)
-		require.Equal(t, hasKeys, strings.Contains(m.plain(), "^C quit"), activity)
+		require.Contains(t, m.plain(), text)
+		require.Equal(t, hasKeys, strings.Contains(m.plain(), "^C quit"), text)
 	}
 }
 

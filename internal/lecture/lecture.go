@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
 	"github.com/ddsctl/ddsctl/internal/lecture/web"
 	"github.com/ddsctl/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
@@ -69,7 +70,7 @@ type lecture struct {
 	run          *run        // nil unless the item is being demonstrated
 	failedReplay *item       // its recording has given no result
 	working      sync.WaitGroup
-	doing        atomic.Value // a string: what the lab is busy with
+	doing        atomic.Value // an activity.Activity: what the lab is busy with
 	started      atomic.Pointer[error]
 }
 
@@ -116,7 +117,7 @@ func openLecture(ctx context.Context, all *liveLabs, o Options) (*lecture, error
 // Give leads a lecture on the terminal, until the lecturer ends it.
 func Give(ctx context.Context, ws *workspace.Workspace, o Options) (err error) {
 	var l *lecture
-	all := &liveLabs{ws: ws, trust: o.Trust, doing: func(text string) { l.doing.Store(text) }}
+	all := &liveLabs{ws: ws, trust: o.Trust, doing: func(a activity.Activity) { l.doing.Store(a) }}
 	defer func() { err = errors.Join(err, all.close(ctx)) }()
 
 	if l, err = openLecture(ctx, all, o); err != nil {

@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/labtest"
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
@@ -85,7 +86,7 @@ func (l *lecture) demonstrate(ctx context.Context, it *item) {
 
 	e := l.prepared
 	l.prepared = nil
-	l.doing.Store("")
+	l.doing.Store(activity.Activity{})
 	close(e.start)
 
 	progress := func() (r recording.Recording, done bool, err error) {

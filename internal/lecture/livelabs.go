@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -24,7 +25,7 @@ const engineTimeout = 5 * time.Second
 type liveLabs struct {
 	ws    *workspace.Workspace
 	trust bool
-	doing func(string) // gets what the running lab is busy with
+	doing func(activity.Activity) // gets what the running lab is busy with
 
 	all      []*liveLab
 	borrowed map[string]*workspace.Lab // the labs that were there before, by name

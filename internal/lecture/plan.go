@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/internal/lecture/poll"
 	"github.com/ddsctl/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/timing"
 )
 
@@ -93,7 +94,7 @@ type Prerequisite struct {
 
 // PlanOf returns what Give would lead through. It needs neither a terminal nor an engine.
 func PlanOf(ctx context.Context, ws *workspace.Workspace, o Options) (Plan, error) {
-	l, err := openLecture(ctx, &liveLabs{ws: ws, trust: o.Trust, doing: func(string) {}}, o)
+	l, err := openLecture(ctx, &liveLabs{ws: ws, trust: o.Trust, doing: func(activity.Activity) {}}, o)
 	if err != nil {
 		return Plan{}, err
 	}

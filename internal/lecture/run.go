@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
@@ -122,7 +121,7 @@ func (l *lecture) follow(ctx context.Context) {
 		return
 	}
 	run.drawn = seen[len(seen)-1].Time
-	run.caption = it.caption(r, run.source == live && strings.Contains(l.activity(), "measuring"))
+	run.caption = it.caption(r, run.source == live && l.activity().Measuring)
 	switch {
 	case run.caption == settingUp:
 		run.setUp = run.drawn

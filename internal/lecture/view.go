@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
 	"github.com/ddsctl/ddsctl/internal/lecture/web"
 	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/lib/draw/card"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/plural"
@@ -80,27 +80,24 @@ func (l *lecture) labStatus() (string, cell.Ink) {
 	case err != nil:
 		return "No live lab: " + err.Error(), cell.Warn
 	case l.started.Load() == nil:
-		return "The lab is starting.  " + l.activity(), cell.Dim
+		return "The lab is starting.  " + strings.TrimPrefix(l.activity().Text, l.item().scene.Name+"  "), cell.Dim
 	case len(l.parts) > 1:
 		return "The labs run one at a time. Each starts when the lecture reaches it.", cell.Good
 	}
 	return "The lab is ready.", cell.Good
 }
 
-func (l *lecture) activity() string {
-	text, _ := l.doing.Load().(string)
-	return strings.TrimPrefix(text, l.item().scene.Name+"  ")
+func (l *lecture) activity() activity.Activity {
+	doing, _ := l.doing.Load().(activity.Activity)
+	return doing
 }
-
-// forTheRoom matches the parts of a line of progress that explain the wait. The rest has the grader's expressions.
-var forTheRoom = regexp.MustCompile(`(try|check) \d+ of \d+|restoring the lab|\d+ s left`)
 
 func (l *lecture) status() (string, cell.Ink) {
 	it := l.item()
 	votes := l.hall.VotesIn(it.question, it.Round).Total()
 	switch {
 	case l.run != nil && l.run.source == live:
-		return l.run.label + "  " + strings.Join(forTheRoom.FindAllString(l.activity(), -1), ", "), cell.Good
+		return l.run.label + "  " + l.activity().Brief, cell.Good
 	case l.run != nil:
 		return l.run.label, cell.Warn
 	case it.isDiagram():

@@ -11,11 +11,11 @@ import (
 	"charm.land/lipgloss/v2"
 
 	"github.com/ddsctl/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/internal/workspace/preflight"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/origin"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/runtime/engine"
@@ -228,7 +228,7 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 	progress := ws.Progress()
 	steps := console.Steps(progress)
 	if r.Quiet {
-		steps.Step = func(lifecycle.Progress) { progress.Update(e.Lab.Name, e.Lab.Name, output.Working, "restoring the lab") }
+		steps.Step = func(lifecycle.Progress) { progress.Show(e.Lab.Name, e.Lab.Name, activity.Restoring()) }
 	}
 	showImage, began := steps.Image, time.Now()
 	steps.Image = func(p engine.ImageProgress) {

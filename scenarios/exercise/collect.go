@@ -12,6 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -42,7 +43,7 @@ type Options struct {
 	// Workloads are the lab's own. A window does not end early if the rate of one of them varies.
 	Workloads []workload.Spec
 	// Progress is called with what is happening and the time that is left, one call at a time. It may be nil.
-	Progress func(text string)
+	Progress func(activity.Activity)
 	// Repeating is called with the reason before a measurement is repeated. It may be nil.
 	Repeating func(reason string)
 	// Measured is an earlier measurement for the same question. If it is not nil, Collect only uses the lab to
@@ -251,7 +252,7 @@ func (c *collector) once(ctx context.Context, check format.Check) (sample Sample
 		sample.note(problem)
 		return sample
 	}
-	c.say.doing("measuring")
+	c.say.doing(measuring)
 	switch {
 	case check.Expect != "":
 		c.watchCheck(ctx, check, &sample)
@@ -308,7 +309,7 @@ func (c *collector) steps(ctx context.Context, steps []format.Step, sample *Samp
 	runner := &step.Runner{Lab: c.lab, Seen: c.seen, Expiry: c.expiry}
 	undo = func() {
 		if runner.Changed() {
-			c.say.change(func(s *story) { *s = story{check: s.check, doing: "restoring the lab"} })
+			c.say.change(func(s *story) { *s = story{check: s.check, doing: activity.Restoring().Text} })
 			sample.note(runner.Undo(ctx))
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -98,7 +99,7 @@ func TestTheLearnersOwnFaultDoesNotSpoilATaskThatOnlyLooks(t *testing.T) {
 func TestTheProgressOfASlowAttemptNamesTheBusyMachine(t *testing.T) {
 	for waited, isNamed := range map[float64]bool{0.006: false, 0.2: true} {
 		var line string
-		say := &narrator{tell: func(text string) { line = text }}
+		say := &narrator{tell: func(a activity.Activity) { line = a.Text }}
 		say.watchLoad(telemetry.Snapshot{Waited: waited})
 
 		say.doing("restoring the lab")

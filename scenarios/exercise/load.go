@@ -70,15 +70,17 @@ func outcomeOf(c Check, s Sample) hostload.Outcome {
 
 // settled takes samples by the rule of hostload.Settle, and returns the one that counts.
 func (c *collector) settled(ctx context.Context, take func() Sample, grade func(Sample) Check) Sample {
+	try := 0
 	sample, outcome, _ := hostload.Settle(func(again string) (Sample, hostload.Outcome, error) {
-		c.say.repeats(again)
+		try++
+		c.say.repeats(repetition{why: again, try: try})
 		if c.options.Repeating != nil && again != "" {
 			c.options.Repeating(again)
 		}
 		s := take()
 		return s, outcomeOf(grade(s), s), ctx.Err() // the caller reports the end of ctx
 	})
-	c.say.repeats("")
+	c.say.repeats(repetition{})
 	if outcome == hostload.Missed {
 		sample.Problem = ""
 		sample.note(check.Unmeasured(errors.New(hostload.NotRepeated)))

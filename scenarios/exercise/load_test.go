@@ -10,9 +10,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -73,7 +75,11 @@ func TestADisturbedMeasurementIsRepeatedForTheSameAnswer(t *testing.T) {
 	} {
 		lab := &crowded{waited: c.waited, lasts: c.lasts}
 		var told []string
-		result, _ := timed(t, lab, c.ex, c.answer, Options{Progress: func(text string) { told = append(told, text) }})
+		tell := func(a activity.Activity) {
+			told = append(told, a.Text)
+			assert.Equal(t, strings.Contains(a.Text, "try 2 of 3"), strings.Contains(a.Brief, "try 2 of 3"), a)
+		}
+		result, _ := timed(t, lab, c.ex, c.answer, Options{Progress: tell})
 		require.Equal(t, c.verdict, result.Verdict, name)
 		require.Equal(t, c.tries, strings.Count(strings.Join(lab.said, " "), "inject"), name)
 		require.Equal(t, c.verdict == expect.Unknown, result.Strain != "", name)

@@ -185,7 +185,7 @@ func (c *collector) sample(ctx context.Context, n format.Number, steps []format.
 		sample.note(problem)
 		return
 	}
-	c.say.doing("measuring")
+	c.say.doing(measuring)
 	sample.From = time.Now()
 	switch {
 	case m.Command != nil:

@@ -5,11 +5,11 @@ import (
 	"context"
 	"fmt"
 	"math"
-	"strings"
 	"sync"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -100,35 +100,68 @@ type story struct {
 	held    time.Time // since when the countdown stands still, or zero
 }
 
-func (s story) String() string {
-	text := s.doing
+// measuring is what a story is doing once the preparation is over.
+const measuring = "measuring"
+
+// activity returns the progress line. busy is whether the machine is why the attempt takes so long.
+func (s story) activity(again repetition, busy bool) activity.Activity {
+	a := activity.Activity{Text: s.doing, Measuring: s.doing == measuring}
+	if busy {
+		a.Text += " (the machine is busy)"
+	}
 	if state := cmp.Or(s.fault, s.traffic); state != "" {
-		text = state + "; " + text
+		a.Text = state + "; " + a.Text
 	}
-	if s.check != "" {
-		text = s.check + ": " + text
+	if which := listed(s.check, again.why); which != "" {
+		a.Text = which + ": " + a.Text
 	}
+
+	a.Brief = s.check
+	if again.why != "" {
+		a.Brief = listed(a.Brief, fmt.Sprintf("try %d of %d", again.try, hostload.Tries))
+	}
+	if restoring := activity.Restoring(); s.doing == restoring.Text {
+		a.Brief = listed(a.Brief, restoring.Brief)
+	}
+
 	if left := s.ends.Sub(cmp.Or(s.held, time.Now())); left > 0 {
-		text += fmt.Sprintf(", %.0f s left", math.Ceil(left.Seconds()))
+		countdown := fmt.Sprintf("%.0f s left", math.Ceil(left.Seconds()))
+		a.Text = listed(a.Text, countdown)
+		a.Brief = listed(a.Brief, countdown)
+		a.CountsDown = true
 	}
-	return text
+	return a
+}
+
+// listed joins two parts with a comma, unless one is "".
+func listed(a, b string) string {
+	if a == "" || b == "" {
+		return a + b
+	}
+	return a + ", " + b
+}
+
+// repetition is a try of a measurement.
+type repetition struct {
+	why string // "" in the first try
+	try int    // from 1
 }
 
 // narrator reports what an attempt is doing, and counts down the time that is left.
 type narrator struct {
-	tell func(string)
+	tell func(activity.Activity)
 	stop func()
 
 	mu    sync.Mutex
 	story story
-	again string // why it is repeated, or ""
-	told  string
+	again repetition
+	told  activity.Activity
 	// recent are the latest Snapshots. They show whether a busy machine is why the attempt takes so long.
 	recent []telemetry.Snapshot
 	due    time.Time // the end according to a measured run, or zero
 }
 
-func newNarrator(tell func(string)) *narrator {
+func newNarrator(tell func(activity.Activity)) *narrator {
 	n := &narrator{tell: tell, stop: func() {}}
 	if tell == nil {
 		return n
@@ -152,15 +185,10 @@ func (n *narrator) change(change func(*story)) {
 	if !n.due.IsZero() {
 		shown.ends, shown.held = n.due, time.Time{}
 	}
-	if n.again != "" {
-		shown.check = strings.TrimPrefix(shown.check+", "+n.again, ", ")
-	}
-	if hostload.ExcusesLateness(hostload.Of(n.recent)) {
-		shown.doing += " (the machine is busy)"
-	}
-	if text := shown.String(); n.tell != nil && n.story.doing != "" && text != n.told {
-		n.told = text
-		n.tell(text)
+	busy := hostload.ExcusesLateness(hostload.Of(n.recent))
+	if a := shown.activity(n.again, busy); n.tell != nil && n.story.doing != "" && a != n.told {
+		n.told = a
+		n.tell(a)
 	}
 }
 
@@ -175,11 +203,11 @@ func (n *narrator) watchLoad(s telemetry.Snapshot) telemetry.Snapshot {
 
 func (n *narrator) doing(text string) { n.change(func(s *story) { s.doing = text }) }
 
-// repeats adds the reason for a repetition to the line, or removes it if it is "".
-func (n *narrator) repeats(again string) {
+// repeats adds the reason for a repetition to the line, or removes it if there is none.
+func (n *narrator) repeats(again repetition) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if again != "" {
+	if again.why != "" {
 		n.story, n.due = story{}, time.Time{}
 	}
 	n.again = again

@@ -16,6 +16,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -246,7 +247,8 @@ func TestALongMeasurementSaysWhatHappensAndHowLongItTakes(t *testing.T) {
 	require.Equal(t, "Checking takes about 10 s.", Takes(expecting(true, "errors == 0")))
 	require.Empty(t, Takes(choice()))
 	var lines []string
-	timed(t, &shop{rate: 8, failing: always(0)}, storm(), "0", Options{Progress: func(text string) { lines = append(lines, text) }})
+	tell := func(a activity.Activity) { lines = append(lines, a.Text) }
+	timed(t, &shop{rate: 8, failing: always(0)}, storm(), "0", Options{Progress: tell})
 	require.Contains(t, lines, "the traffic is paused; waiting for the lab to settle, 18 s left")
 	require.Contains(t, lines, "packets from stock to database are delayed; measuring, 10 s left")
 	require.Contains(t, lines, "packets from stock to database are delayed; measuring, 1 s left")

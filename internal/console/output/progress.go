@@ -10,6 +10,8 @@ import (
 
 	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/x/ansi"
+
+	"github.com/ddsctl/ddsctl/lib/activity"
 )
 
 // State is the state of an item in a progress display.
@@ -44,7 +46,7 @@ type Terminal struct {
 }
 
 // Status is a writer that shows what is running now in its own way, such as the dashboard.
-type Status interface{ Status(text string) }
+type Status interface{ Status(activity.Activity) }
 
 // Progress shows running and finished items, one per line. On a terminal it updates the lines in place; elsewhere it
 // prints each item when it ends, and running items if it has been silent for long. It is safe for concurrent use. Close
@@ -66,7 +68,7 @@ type Progress struct {
 
 type item struct {
 	label string
-	text  string
+	doing activity.Activity
 	state State
 	since time.Time
 	took  time.Duration
@@ -135,11 +137,12 @@ func (p *Progress) remind() {
 	}
 	running := slices.DeleteFunc(slices.Clone(p.items), func(it *item) bool { return it.state != Working })
 	for _, it := range running[:min(len(running), maxReminders)] {
-		text := fmt.Sprintf("%s  %s (%.0f s so far)", it.label, it.text, p.now().Sub(it.since).Seconds())
+		doing := it.doing
+		doing.Text = fmt.Sprintf("%s  %s (%.0f s so far)", it.label, doing.Text, p.now().Sub(it.since).Seconds())
 		if shows, ok := p.w.(Status); ok {
-			shows.Status(text)
+			shows.Status(doing)
 		} else {
-			fmt.Fprintln(p.w, "   "+text)
+			fmt.Fprintln(p.w, "   "+doing.Text)
 		}
 		p.term.Silence.Break()
 	}
@@ -147,6 +150,15 @@ func (p *Progress) remind() {
 
 // Update sets the label, state and text of the item with the given key. An empty text keeps the previous one.
 func (p *Progress) Update(key, label string, state State, text string) {
+	p.update(key, label, state, activity.Activity{Text: text})
+}
+
+// Show is like Update for an item that is working.
+func (p *Progress) Show(key, label string, doing activity.Activity) {
+	p.update(key, label, Working, doing)
+}
+
+func (p *Progress) update(key, label string, state State, doing activity.Activity) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	it := p.index[key]
@@ -157,8 +169,9 @@ func (p *Progress) Update(key, label string, state State, text string) {
 	}
 	ended := it.state != Working
 	it.label, it.state = Plain(label), state
-	if text != "" {
-		it.text = strings.Join(strings.Fields(Plain(text)), " ")
+	if doing.Text != "" {
+		it.doing = doing
+		it.doing.Text = strings.Join(strings.Fields(Plain(doing.Text)), " ")
 	}
 	if state == Working {
 		if ended {
@@ -168,7 +181,9 @@ func (p *Progress) Update(key, label string, state State, text string) {
 			}
 		}
 		if shows, ok := p.w.(Status); ok {
-			shows.Status(strings.TrimSpace(it.label + "  " + it.text))
+			labelled := it.doing
+			labelled.Text = strings.TrimSpace(it.label + "  " + it.doing.Text)
+			shows.Status(labelled)
 		}
 		return
 	}
@@ -260,8 +275,8 @@ func (p *Progress) line(it *item) string {
 			mark = "."
 		}
 	}
-	text := it.text
-	if took >= 100*time.Millisecond && !strings.HasSuffix(text, " s left") { // a countdown replaces the elapsed time
+	text := it.doing.Text
+	if took >= 100*time.Millisecond && !it.doing.CountsDown { // a countdown replaces the elapsed time
 		text = strings.TrimSpace(fmt.Sprintf("%s %.1fs", text, took.Seconds()))
 	}
 	left, right := mark+" "+it.label, text

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/lib/activity"
 )
 
 func TestWithoutATerminalEachItemIsPrintedOnceWhenItEnds(t *testing.T) {
@@ -92,6 +94,22 @@ func TestWhatIsTakenUpAgainGetsALineOfItsOwn(t *testing.T) {
 	p.Update("a", "redis-1", Done, "ready")
 	p.Close()
 	require.Regexp(t, `(?s)redis-1  removed.*redis-1  ready`, out.String())
+}
+
+func TestOnlyACountdownReplacesTheElapsedTime(t *testing.T) {
+	for countsDown, want := range map[bool]string{true: " ✓ lab  9 s left\n", false: " ✓ lab  9 s left 2.0s\n"} {
+		synctest.Test(t, func(t *testing.T) {
+			var out bytes.Buffer
+			p := NewProgress(&out, Terminal{})
+
+			p.Show("lab", "lab", activity.Activity{Text: "9 s left", CountsDown: countsDown})
+			time.Sleep(2 * time.Second)
+			p.Update("lab", "lab", Done, "")
+			p.Close()
+
+			require.Equal(t, want, out.String())
+		})
+	}
 }
 
 func TestWhatIsDroppedLeavesNoLine(t *testing.T) {

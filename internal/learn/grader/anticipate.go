@@ -7,6 +7,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
@@ -22,7 +23,7 @@ type anticipation struct {
 	identity string
 	sample   *exercise.Sample // nil if there is none, or if it was stored because it was ready before the answer
 	show     atomic.Pointer[output.Progress]
-	latest   atomic.Value // the text of the progress line
+	latest   atomic.Pointer[activity.Activity]
 }
 
 // Anticipate implements lesson.Tasks. It reports no errors: the attempt does the same again, and reports them.
@@ -39,7 +40,7 @@ func (g *Grader) Anticipate(ctx context.Context, ex format.Exercise) (stop func(
 	a := &anticipation{cancel: cancel, restored: make(chan struct{}), answered: make(chan struct{}),
 		done: make(chan struct{}), label: progressLabel(g.env, ex)}
 	a.lab = l
-	a.latest.Store("restoring the lab")
+	a.latest.Store(new(activity.Restoring()))
 	g.anticipation = a
 	go func() {
 		defer close(a.done)
@@ -70,7 +71,7 @@ func (a *anticipation) measure(ctx context.Context, env labenv.Env, l *Lab, ex f
 	}
 	defer func() { _ = opened.Close() }()
 	options := exercise.Options{Workloads: l.Workloads(), Personal: ex.Drawn != nil,
-		Progress: func(text string) { a.tell(ex, text) }}
+		Progress: func(doing activity.Activity) { a.tell(ex, doing) }}
 	sample := exercise.Anticipate(ctx, opened, *ex.Predict.Number, a.answered, options)
 	select {
 	case <-a.answered:
@@ -82,10 +83,10 @@ func (a *anticipation) measure(ctx context.Context, env labenv.Env, l *Lab, ex f
 	}
 }
 
-func (a *anticipation) tell(ex format.Exercise, text string) {
-	a.latest.Store(text)
+func (a *anticipation) tell(ex format.Exercise, doing activity.Activity) {
+	a.latest.Store(&doing)
 	if show := a.show.Load(); show != nil {
-		show.Update(ex.ID, a.label, output.Working, text)
+		show.Show(ex.ID, a.label, doing)
 	}
 }
 
@@ -101,7 +102,7 @@ func (g *Grader) awaitAnticipation(ctx context.Context, ex format.Exercise, answ
 	defer show.Close()
 	defer show.Drop(ex.ID)
 	a.show.Store(show)
-	a.tell(ex, a.latest.Load().(string))
+	a.tell(ex, *a.latest.Load())
 	<-a.restored
 	if l, err := g.Exercises(ctx); err != nil || a.identity == "" || l.Running == nil || l.identity(ex) != a.identity {
 		a.cancel() // the lab was changed in another terminal

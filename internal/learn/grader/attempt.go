@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/workbench"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
@@ -145,7 +146,7 @@ func CollectLive(
 ) (exercise.Evidence, error) {
 	var evidence exercise.Evidence
 	label := progressLabel(env, ex)
-	err := env.Using(ctx, *l.Running, label, func(lab labenv.LiveLab, doing func(string)) (err error) {
+	err := env.Using(ctx, *l.Running, label, func(lab labenv.LiveLab, doing func(activity.Activity)) (err error) {
 		defer labenv.Chart(env.Console)()
 		options := exercise.Options{Slug: l.Slug, Folder: l.Folder(), Workloads: l.Workloads(), Progress: doing}
 		evidence, err = exercise.Collect(ctx, lab, ex, answer, options)

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/run/trials"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
@@ -76,7 +77,7 @@ func (env Env) Using(ctx context.Context, l workspace.Lab, label string, use liv
 	show := env.Progress()
 	defer show.Close()
 	defer show.Drop(label)
-	return use(opened, func(text string) { show.Update(label, label, output.Working, text) })
+	return use(opened, func(doing activity.Activity) { show.Show(label, label, doing) })
 }
 
 // Bench returns the bench for the trials on a project.
@@ -110,7 +111,7 @@ func (env Env) WorkingOn(label, text string) (done func()) {
 	}
 }
 
-type liveFunc func(lab LiveLab, doing func(text string)) error
+type liveFunc func(lab LiveLab, doing func(activity.Activity)) error
 
 // engineRunner is the runner for the labs in an engine.
 type engineRunner struct{ *workspace.Workspace }

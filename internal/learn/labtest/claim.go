@@ -8,6 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/lessonrun/perform"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -48,7 +49,7 @@ func (t *tester) holdsBeforeFault(ctx context.Context, s lesson.Step) (holds boo
 	if err != nil {
 		return false
 	}
-	_ = t.stage.Env.Using(ctx, running, "measuring", func(lab labenv.LiveLab, _ func(string)) error {
+	_ = t.stage.Env.Using(ctx, running, "measuring", func(lab labenv.LiveLab, _ func(activity.Activity)) error {
 		judge := check.Lab{Seen: observe.Watch(ctx, lab, observe.Options{})}
 		defer judge.Seen.Close()
 		var checks []check.Check

@@ -20,6 +20,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
@@ -45,7 +46,7 @@ type Demonstrator struct {
 
 // NewDemonstrator reads a lab. It needs no engine yet. doing gets what the lab is busy with. Close it afterwards.
 func NewDemonstrator(
-	ctx context.Context, config workspace.Config, ref string, trusted bool, doing func(string),
+	ctx context.Context, config workspace.Config, ref string, trusted bool, doing func(activity.Activity),
 ) (*Demonstrator, error) {
 	lab, steps, err := lessonrun.Open(ctx, ref, trusted)
 	if err != nil {
@@ -63,10 +64,10 @@ func NewDemonstrator(
 // statusWriter is an output.Status.
 type statusWriter struct {
 	io.Writer
-	doing func(string)
+	doing func(activity.Activity)
 }
 
-func (w *statusWriter) Status(text string) { w.doing(text) }
+func (w *statusWriter) Status(doing activity.Activity) { w.doing(doing) }
 
 // Start starts the lab, so that the first step need not wait for it.
 func (d *Demonstrator) Start(ctx context.Context) error {

@@ -9,6 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -88,7 +89,8 @@ func (d *Demonstrator) measure(ctx context.Context, ex format.Exercise, cue Cue)
 		return err
 	}
 
-	return t.stage.Env.Using(ctx, *l.Running, ex.ID, func(lab labenv.LiveLab, doing func(string)) (err error) {
+	env := t.stage.Env
+	return env.Using(ctx, *l.Running, ex.ID, func(lab labenv.LiveLab, doing func(activity.Activity)) (err error) {
 		options := exercise.Options{Slug: l.Slug, Folder: l.Folder(), Workloads: l.Workloads(), Progress: doing}
 		options.Measured = d.anticipate(ctx, lab, *ex.Predict.Number, options, cue)
 		if ctx.Err() != nil {

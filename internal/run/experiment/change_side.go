@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
@@ -171,11 +172,11 @@ func (o *sideOutput) Write(p []byte) (int, error) {
 }
 
 // Status makes it an output.Status.
-func (o *sideOutput) Status(text string) {
+func (o *sideOutput) Status(doing activity.Activity) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.show != nil {
-		o.show(text)
+		o.show(doing.Text)
 	}
 }
 

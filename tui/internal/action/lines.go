@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"time"
 
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 )
 
@@ -21,10 +22,10 @@ type LineWriter struct {
 const statusInterval = 200 * time.Millisecond
 
 // Status shows what the command does at the moment.
-func (w *LineWriter) Status(text string) {
+func (w *LineWriter) Status(doing activity.Activity) {
 	if now := time.Now(); w.OnStatus != nil && now.Sub(w.said) >= statusInterval {
 		w.said = now
-		w.OnStatus(cell.Sanitize(text))
+		w.OnStatus(cell.Sanitize(doing.Text))
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/lib/draw/card"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/sequence"
@@ -90,14 +91,14 @@ func (p progressPage) Write(b []byte) (int, error) {
 }
 
 // Status shows what the lesson does at the moment.
-func (p progressPage) Status(text string) { p.page.Status(text) }
+func (p progressPage) Status(doing activity.Activity) { p.page.Status(doing) }
 
 // Status shows what the lesson does at the moment.
-func (p *page) Status(text string) {
+func (p *page) Status(doing activity.Activity) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.lesson.status.Store(&text)
-	p.progress.Status(text)
+	p.lesson.status.Store(&doing.Text)
+	p.progress.Status(doing)
 }
 
 func (p *page) Place(text string) {

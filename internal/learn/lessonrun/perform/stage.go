@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 	"github.com/ddsctl/ddsctl/scenarios/library"
@@ -54,7 +55,7 @@ func (s Stage) Arrange(ctx context.Context, needs []format.Step) error {
 	if err != nil || l.Attached() {
 		return err
 	}
-	return s.Env.Using(ctx, l, "lab", func(lab labenv.LiveLab, doing func(string)) error {
+	return s.Env.Using(ctx, l, "lab", func(lab labenv.LiveLab, doing func(activity.Activity)) error {
 		return exercise.Arrange(ctx, lab, needs, exercise.Options{Progress: doing})
 	})
 }
@@ -82,12 +83,13 @@ func (s Stage) ConfirmClaims(ctx context.Context, step format.LessonStep, printe
 	if err != nil {
 		return checked, err
 	}
-	err = s.Env.Using(ctx, l, "measuring", func(lab labenv.LiveLab, doing func(string)) (err error) {
+	err = s.Env.Using(ctx, l, "measuring", func(lab labenv.LiveLab, doing func(activity.Activity)) (err error) {
 		left := ClaimWindow(step)
 		if early, ok := lab.(*WatchedLab); ok && !early.since.IsZero() {
 			left -= time.Since(early.since)
 		}
-		doing(fmt.Sprintf("the checks follow in about %.0f s", max(left, time.Second).Seconds()))
+		left = max(left, time.Second)
+		doing(activity.Activity{Text: fmt.Sprintf("the checks follow in about %.0f s", left.Seconds())})
 		checked, err = checkClaims(ctx, step, printed, lab)
 		return cmp.Or(err, ctx.Err())
 	})
