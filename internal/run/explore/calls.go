@@ -154,7 +154,7 @@ func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.
 	if len(result.Outcomes)+len(result.Untried) == 0 && err != nil {
 		return result.Refused.Explain(err)
 	}
-	o.unfinished = err != nil || ctx.Err() != nil
+	o.unfinished = err != nil || ctx.Err() != nil || len(result.Outcomes) == 0
 	err = errors.Join(err, reportSweep(con, o, lab.Definition, result, recreate != nil), ctx.Err())
 	if err != nil || o.Compare == "" {
 		return err

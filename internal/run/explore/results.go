@@ -118,7 +118,10 @@ func tellExplored(con *console.Console, r explore.Result) error {
 		return err
 	}
 	con.Tell("\nPercentages are failed requests, and p99 is shown if requests are only slower.")
-	if len(r.Findings) == 0 {
+	switch {
+	case len(r.Outcomes) == 0:
+		con.Tell("No fault was tried. `--dry-run` lists the faults that --only, --skip and --budget leave.")
+	case len(r.Findings) == 0:
 		con.Tell("No weak point was found in what could be measured.")
 	}
 	tellFindings(con, r.Project, r.Findings)
