@@ -65,7 +65,7 @@ type Options struct {
 	noTraffic error
 	// earlierSweep is the result in Compare, for Calls, or nil.
 	earlierSweep *calls.Result
-	// unfinished is true if the exploration has ended early, or has tried no fault. Its page then replaces no file.
+	// unfinished is true if the exploration has ended early, or has measured no fault. Its page then replaces no file.
 	unfinished bool
 	// began is when the Budget began to run, without the time for builds. It is zero for a model.
 	began time.Time
@@ -304,9 +304,12 @@ func tryFaults(ctx context.Context, con *console.Console, o Options, lab explore
 	}
 	tellRefused(con, o, result.Refused)
 	tellLimits(con, result, o.Restart)
-	o.unfinished = ctx.Err() != nil || len(result.Outcomes) == 0
-	if err = errors.Join(err, saveExplored(con, o, definition, result), ctx.Err()); err != nil || o.Compare == "" {
+	o.unfinished = ctx.Err() != nil || !hasMeasuredFault(result)
+	if err = errors.Join(err, saveExplored(con, o, definition, result), ctx.Err()); err != nil {
 		return err
+	}
+	if o.Compare == "" {
+		return requireMeasuredFault(result)
 	}
 	tellGate(con, comparison.Gate, o.Compare, "nodes and links")
 	if !o.FailIfWorse && !comparison.Gate.Passes() {

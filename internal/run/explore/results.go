@@ -11,6 +11,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/egress"
@@ -121,11 +122,24 @@ func tellExplored(con *console.Console, r explore.Result) error {
 	switch {
 	case len(r.Outcomes) == 0:
 		con.Tell("No fault was tried. `--dry-run` lists the faults that --only, --skip and --budget leave.")
-	case len(r.Findings) == 0:
+	case len(r.Findings) == 0 && hasMeasuredFault(r):
 		con.Tell("No weak point was found in what could be measured.")
 	}
 	tellFindings(con, r.Project, r.Findings)
 	return nil
+}
+
+func hasMeasuredFault(r explore.Result) bool {
+	return slices.ContainsFunc(r.Outcomes, func(o explore.Outcome) bool { return o.Error == "" })
+}
+
+// requireMeasuredFault returns an error if an exploration has tried faults, but could measure none of them.
+func requireMeasuredFault(r explore.Result) error {
+	if len(r.Outcomes) == 0 || hasMeasuredFault(r) {
+		return nil
+	}
+	return hint.Wrap(fmt.Errorf("no fault could be measured: %s", r.Outcomes[0].Error),
+		"remove that cause, and explore again")
 }
 
 func levelColors() map[explore.Level]lipgloss.Style {
