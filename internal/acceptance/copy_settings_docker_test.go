@@ -75,7 +75,7 @@ func TestACopyOnlyRestartsWhileACommandUsesIt(t *testing.T) {
 
 func TestACopyDoesNotReachTheHostThroughASocketInAMountedFolder(t *testing.T) {
 	p := newAddressedProject(t, "socket")
-	folder, err := os.MkdirTemp("", "s") // the path of a socket must be short
+	folder, err := os.MkdirTemp("", "s") //nolint:usetesting // the path of a socket must be short
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(folder) })
 	listener, err := new(net.ListenConfig).Listen(t.Context(), "unix", filepath.Join(folder, "orders"))

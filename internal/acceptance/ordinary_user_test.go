@@ -35,7 +35,7 @@ func rerunsAsOrdinaryUser(t *testing.T, testdata string) bool {
 	copied, err := exec.CommandContext(t.Context(), "install", self, binary, dir).CombinedOutput()
 	require.NoError(t, err, "%s", copied)
 
-	home, err := os.MkdirTemp("", "ordinary") // short, because it is also the temporary folder
+	home, err := os.MkdirTemp("", "ordinary") //nolint:usetesting // as the temporary folder, it must be short
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(home) })
 	require.NoError(t, os.Chown(home, nobody, nobody))

@@ -22,7 +22,7 @@ import (
 // shortFolder returns a temporary folder whose path leaves room for the name of a socket.
 func shortFolder(t *testing.T) string {
 	ostest.NeedsUnix(t, "the folders of a Unix machine")
-	dir, err := os.MkdirTemp("", "m")
+	dir, err := os.MkdirTemp("", "m") //nolint:usetesting // its paths are too long
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	return dir
