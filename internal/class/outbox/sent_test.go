@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"io"
 	"io/fs"
+	"iter"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -33,8 +34,10 @@ import (
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/ostest"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
+	"github.com/ddsctl/ddsctl/scenarios/trial/trialtest"
 )
 
 func TestMain(m *testing.M) { os.Exit(ostest.RunIsolated(m)) }
@@ -65,6 +68,14 @@ type idleLab struct{ exercise.Lab }
 
 func (idleLab) HealAll(context.Context) error        { return nil }
 func (idleLab) RestoreTraffic(context.Context) error { return nil }
+
+func (idleLab) Reserve(context.Context) (func(), error)           { return func() {}, nil }
+func (idleLab) TrafficRevision(context.Context) (int64, error)    { return 0, nil }
+func (idleLab) Faults(context.Context) ([]telemetry.Fault, error) { return nil, nil }
+
+func (idleLab) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
+	return new(trialtest.Fake).Snapshots(ctx)
+}
 
 // evidenceOf takes the samples of a task's checks on files. The other checks need containers, and stay empty.
 func evidenceOf(t *testing.T, ex format.Exercise, dir string) (e exercise.Evidence) {
