@@ -157,7 +157,8 @@ func (c *Copier) hasRoot() bool {
 // copyFiles does a job on this machine's files.
 func (c *Copier) copyFiles(ctx context.Context, j job, size filetree.Size, show func(Progress)) (err error) {
 	var report filetree.Report
-	if show = about(j.From, show); size.NeedsRoot && c.hasRoot() {
+	show = about(j.From, show)
+	if size.NeedsRoot && c.hasRoot() {
 		report, err = c.copyAsRoot(ctx, j, show)
 	} else {
 		report, err = j.copy(ctx, size.Bytes, show)

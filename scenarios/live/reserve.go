@@ -51,7 +51,8 @@ func (l *Lab) Reserve(ctx context.Context) (release func(), err error) {
 	return sync.OnceFunc(func() {
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		if r.trials--; r.trials == 0 {
+		r.trials--
+		if r.trials == 0 {
 			_ = r.held.Release() // at the latest, it is released when the process ends
 		}
 	}), nil

@@ -37,7 +37,6 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/scenarios/trial/trialtest"
 )
 
 func TestMain(m *testing.M) { os.Exit(ostest.RunIsolated(m)) }
@@ -74,7 +73,11 @@ func (idleLab) TrafficRevision(context.Context) (int64, error)    { return 0, ni
 func (idleLab) Faults(context.Context) ([]telemetry.Fault, error) { return nil, nil }
 
 func (idleLab) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
-	return new(trialtest.Fake).Snapshots(ctx)
+	return func(yield func(telemetry.Snapshot, error) bool) {
+		if yield(telemetry.Snapshot{Time: time.Now()}, nil) {
+			<-ctx.Done()
+		}
+	}
 }
 
 // evidenceOf takes the samples of a task's checks on files. The other checks need containers, and stay empty.
