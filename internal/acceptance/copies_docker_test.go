@@ -104,6 +104,7 @@ func TestATestOfAProjectThatIsNotRunningGetsACopyOfItsData(t *testing.T) {
 
 	p.run("scenario", "run", scenario)
 	require.Equal(t, "test", p.inNode("db", "cat /named/marker"), "a running project is used in place")
+	require.Equal(t, "0", p.inNode("db", "redis-cli dbsize"), "its workload has not started")
 }
 
 func TestACopyThatIsKeptAnswersToTheNameOfItsProject(t *testing.T) {

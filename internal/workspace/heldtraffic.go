@@ -82,7 +82,7 @@ func (ws *Workspace) checkNeeds(ctx context.Context, r Request, l Lab, files *la
 	}
 
 	held := r.Source.heldWorkloads(files)
-	if !r.NeedsTraffic || len(held) == 0 || ws.hasTraffic(ctx, l) {
+	if !r.NeedsTraffic || len(held) == 0 || l.Asked().NoTraffic || ws.hasTraffic(ctx, l) {
 		return nil
 	}
 
