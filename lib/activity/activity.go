@@ -4,7 +4,7 @@ package activity
 // Activity is a line of progress, with the facts that a display needs about it.
 type Activity struct {
 	Text string
-	// Brief has the parts of Text that explain the wait to an audience, such as "check 2 of 6, 15 s left". It may be "".
+	// Brief has the parts of Text that explain the wait to a class, such as "check 2 of 6, 15 s left". It may be "".
 	Brief string
 	// CountsDown reports whether Text ends with the time that is left.
 	CountsDown bool

@@ -128,8 +128,8 @@ func TestAClosedCopySharesAnExternalVolumeOnlyWithoutSockets(t *testing.T) {
 
 		l := f.launcher(t, host, build(t, "1"))
 		err = startClosed(t, l, func(p *types.Project, web *types.ServiceConfig) {
-			p.Volumes = types.Volumes{"maps": {Name: "shared", External: true}}
-			mount := types.ServiceVolumeConfig{Type: types.VolumeTypeVolume, Source: "maps", Target: "/m", ReadOnly: true}
+			p.Volumes = types.Volumes{"v": {Name: "shared", External: true}}
+			mount := types.ServiceVolumeConfig{Type: types.VolumeTypeVolume, Source: "v", Target: "/m", ReadOnly: true}
 			web.Volumes = append(web.Volumes, mount)
 		})
 

@@ -39,7 +39,8 @@ func TestACopyKeepsOnlyLabelsThatDescribeIt(t *testing.T) {
 			require.Equal(t, web.Labels, labels, name)
 			continue
 		}
-		require.Equal(t, types.Labels{"org.opencontainers.image.title": "Shop", "traefik.enable": "false"}, labels, name)
+		want := types.Labels{"org.opencontainers.image.title": "Shop", "traefik.enable": "false"}
+		require.Equal(t, want, labels, name)
 		require.Contains(t, notes,
 			"the copy leaves out the labels of web, so that no proxy or other tool takes it for the original")
 	}

@@ -76,8 +76,8 @@ func workloadsOf(o Options, lab *labs.Lab) ([]workload.Spec, error) {
 	if o.Target == "" {
 		workloads, err := explore.DeclaredTraffic(lab)
 		if err != nil && len(lab.Workloads()) > 0 {
-			return nil, hint.Wrap(exit.Usagef("--before needs --target, because all workloads of %s are manual", lab.Slug),
-				"%s", hint.Of(err))
+			mistake := exit.Usagef("--before needs --target, because all workloads of %s are manual", lab.Slug)
+			return nil, hint.Wrap(mistake, "%s", hint.Of(err))
 		}
 		if err != nil {
 			return nil, hint.Wrap(exit.Usagef("--before needs --target, because %s has no workloads", lab.Slug),

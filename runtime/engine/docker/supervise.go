@@ -1,7 +1,7 @@
 package docker
 
 // After a reboot, the engine starts every container that has a restart policy, even `on-failure`. A private copy would
-// then run without its firewall rules. So its containers only have their policy as a label, and Supervise restarts them.
+// then run without its firewall rules. So its containers have their policy only as a label, for Supervise.
 
 import (
 	"context"
