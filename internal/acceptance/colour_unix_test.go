@@ -24,6 +24,7 @@ func scriptInColour(t *testing.T, script string) *screen {
 	cmd.Env = []string{
 		"DDSCTL=" + binary, "PATH=" + os.Getenv("PATH"), "HOME=" + cmd.Dir, "XDG_STATE_HOME=" + cmd.Dir,
 		"DOCKER_HOST=" + noEngine(t), "LC_ALL=C.UTF-8", "TERM=xterm-256color", "COLORTERM=truecolor",
+		"XDG_RUNTIME_DIR=" + t.TempDir(), // a killed command leaves its lock
 	}
 	return onTerminal(t, cmd, 24, 80)
 }

@@ -302,7 +302,7 @@ func TestASecondRecordingNeverCostsTheFirst(t *testing.T) {
 }
 
 func TestASecondLectureWaitsInsteadOfSavingOverTheFirst(t *testing.T) {
-	start := withoutEngine(t, t.TempDir())
+	start := withoutEngine(t, t.TempDir(), "XDG_RUNTIME_DIR="+t.TempDir()) // a killed command leaves its lock
 	t.Parallel()
 	command := []string{"lecture", "rate-limiting/refused", "--listen", "127.0.0.1:0"}
 
