@@ -148,7 +148,9 @@ func TestConnectionsThatAreNoLongerNeededAreClosed(t *testing.T) {
 	s.Start()
 	t.Cleanup(s.Close)
 
-	run := start(t, workload.Spec{Target: target(s.URL), Arrival: workload.Arrival{Rate: 100}, Connections: 4})
+	spec := workload.Spec{Target: target(s.URL), Arrival: workload.Arrival{Rate: 100}, Connections: 4}
+	spec.Timeout = workload.Duration(5 * time.Second) // connections are closed after up to two timeouts
+	run := start(t, spec)
 	defer run.Stop()
 	<-thawed
 	require.Eventually(t, func() bool { return open.Load() < 20 }, time.Minute, 10*time.Millisecond)
