@@ -216,7 +216,7 @@ func (l *learner) right(ts *testscript.TestScript, neg bool, args []string) {
 		return
 	}
 	id, line := l.attempt(ts, neg, args)
-	if _, ok := l.pressInTheEnd(ts, line, line, func(string) bool { return l.asked(ts) == "" }); !ok {
+	if _, ok := l.pressInTheEnd(ts, line, line, func(string) bool { return l.asked(ts) != id }); !ok {
 		ts.Fatalf("%s was not passed", id)
 	}
 	l.passed[id] = true
