@@ -74,7 +74,11 @@ func (l *learner) work(ts *testscript.TestScript, ex format.Exercise, solution l
 			ts.Check(err)
 			ts.Check(writeFile(path, text))
 		}
-		if len(round.Edits) > 0 {
+		switch {
+		case len(round.Edits) == 0:
+		case strings.Contains(l.prompt, "save a file"): // a key would arrive during the check that the save starts
+			l.read(ts)
+		default:
 			l.enter(ts, false, []string{start})
 		}
 		for _, line := range round.Commands {
