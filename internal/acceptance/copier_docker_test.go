@@ -58,7 +58,7 @@ func newDataKeeper(t *testing.T, name, project string, images ...string) dataKee
 	return k
 }
 
-// becomeNobody gives a home folder to nobody, who then runs all commands as a member of the engine's group.
+// becomeNobody makes all later commands run as the user "nobody", with a home folder and in the engine's group.
 func (k dataKeeper) becomeNobody(home string) {
 	socket, err := os.Stat(strings.TrimPrefix(k.client.Address(), "unix://"))
 	require.NoError(k.t, err)

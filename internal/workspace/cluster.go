@@ -26,7 +26,7 @@ func (ws *Workspace) connectCluster() (*kubernetes.Client, error) {
 	return kubernetes.New(kubernetes.Options{Context: ws.Host, Registry: os.Getenv(registryVariable), Owner: name})
 }
 
-// prepareCluster says where and how a lab runs in a cluster, and copies its images, if it is about to start in one.
+// prepareCluster prints where and how a lab runs in a cluster, and copies its images, if it is about to start in one.
 func (ws *Workspace) prepareCluster(ctx context.Context, client Engine, lab *labs.Lab) error {
 	cluster, ok := client.(*kubernetes.Client)
 	if !ok {

@@ -57,7 +57,7 @@ func automatonOf(patterns []string) *ahocorasick.Automaton {
 	return automaton
 }
 
-// wordRule says where a secret counts that is a plain word.
+// wordRule determines in which places a secret is hidden if it is also an ordinary word.
 type wordRule int
 
 const (
