@@ -32,6 +32,9 @@ func (c *check) fix(at string, l *Lab, index int) {
 	if s.Fixes != "" && !slices.ContainsFunc(earlier, isFixed) {
 		c.add(strict.Join(at, "fixes"), "no earlier step is called %q: name its exercise or heading", s.Fixes)
 	}
+	if s.Problem != "" && s.Fixes == "" {
+		c.add(strict.Join(at, "problem"), "only a fix states a problem: add fixes, or leave it out")
+	}
 
 	switch {
 	case s.Experiment == "" && s.Result == nil:

@@ -10,7 +10,7 @@ import (
 
 const labWithFixes = labWithExperiment + `lesson:
   - exercise: outage
-  - {show: A spare, variant: fix, fixes: outage, experiment: outage, conclusion: It helps.}
+  - {show: A spare, variant: fix, fixes: outage, problem: All fail., experiment: outage, conclusion: It helps.}
   - exercise: tune
     quantity: failed requests
     baseline: one server
@@ -36,6 +36,7 @@ func TestAFixMustNameWhatItsCardShows(t *testing.T) {
 
 	for _, c := range []struct{ old, new, want string }{
 		{"fixes: outage", "fixes: tune", `no earlier step is called "tune"`},
+		{"fixes: outage, ", "", "only a fix states a problem"},
 		{"experiment: outage", "experiment: storm", `no experiment "storm"`},
 		{", conclusion: It helps.", "", "add conclusion"},
 		{"conclusion: It helps.", "conclusion: It helps., quantity: q", "leave out quantity"},

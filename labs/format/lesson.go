@@ -30,6 +30,8 @@ type LessonStep struct {
 	// Fixes is the earlier step whose problem this one solves: the ID of its exercise, or the heading that it shows.
 	// A lecture plays the fix after that question.
 	Fixes string `json:"fixes,omitempty" yaml:"fixes,omitempty" wording:"true"`
+	// Problem is one sentence about what goes wrong without this fix. A lecture shows it before the change.
+	Problem string `json:"problem,omitempty" yaml:"problem,omitempty" jsonschema:"maxLength=200" wording:"true"`
 	// Experiment is the name of the experiment whose table is the step's result card. The solution of a task gets a row
 	// of its own. A show step must have the variant of one of the designs.
 	Experiment string `json:"experiment,omitempty" yaml:"experiment,omitempty" wording:"true"`
