@@ -50,6 +50,8 @@ type Lab struct {
 	Services map[string]Service `json:"services,omitempty" yaml:"services,omitempty" names:"service,strict"`
 	// Links are the expected connections of the lab, which are drawn even before there is traffic.
 	Links []Link `json:"links,omitempty" yaml:"links,omitempty"`
+	// Outcome is what the lab's users want. Default: requests that succeed, and are no slower than before.
+	Outcome Outcome `json:"outcome,omitzero" yaml:"outcome,omitempty" wording:"true"`
 	// Views are live pictures of the lab's mechanism. The first one is shown unless another is chosen.
 	Views []View `json:"views,omitempty" yaml:"views,omitempty"`
 	// Routes are the requests that are meant to wait, or whose errors are expected.

@@ -33,6 +33,7 @@ func (l *Lab) validate() error {
 	c.services("services", l.Services)
 	c.allowHosts(l.AllowHosts)
 	c.links(l.Links)
+	c.outcome(l.Outcome)
 	c.views("views", l.Views)
 	c.routes(l.Routes)
 	c.workloads("workloads", l.Workloads)

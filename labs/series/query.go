@@ -99,11 +99,7 @@ func comparison(operator, number string) (func(float64) bool, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%q is not a number without a unit, such as 0.5", number)
 	}
-	return map[string]func(float64) bool{
-		"<": func(v float64) bool { return v < limit }, "<=": func(v float64) bool { return v <= limit },
-		">": func(v float64) bool { return v > limit }, ">=": func(v float64) bool { return v >= limit },
-		"==": func(v float64) bool { return v == limit }, "!=": func(v float64) bool { return v != limit },
-	}[operator], nil
+	return Bound{operator, limit}.MetBy, nil
 }
 
 func lookUp(name string) (metric, error) {

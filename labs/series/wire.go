@@ -3,6 +3,7 @@ package series
 import (
 	"slices"
 
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -12,6 +13,12 @@ func WireLost(s telemetry.Snapshot) bool { return sourceState(s, "wire") == tele
 // LinksUnmeasured reports whether the wire is lost or pending, or cannot count packets on this kernel.
 func LinksUnmeasured(s telemetry.Snapshot) bool {
 	return WireLost(s) || Pending(s, "wire") || sourceState(s, "wire") == "degraded"
+}
+
+// TrafficUnmeasured reports whether the lab has a traffic client that has not reported yet, or does not respond.
+func TrafficUnmeasured(s telemetry.Snapshot) bool {
+	hasClient := slices.ContainsFunc(s.Nodes, func(n telemetry.Node) bool { return n.Kind == engine.HelperClient })
+	return hasClient && (Pending(s, "traffic") || sourceState(s, "traffic") == telemetry.SourceAbsent)
 }
 
 // Pending reports whether a source of a running lab has neither answered nor failed yet.

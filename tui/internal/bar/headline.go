@@ -68,7 +68,7 @@ func (b Bars) outcomePieces() (out styled.Row) {
 	}
 
 	for _, f := range b.Lab.Feed.Outcome.Figures() {
-		out = append(out, labelled(f.Label, f.Value, styled.OutcomeInk(f))...)
+		out = append(out, labelled(f.Name, f.Text(), styled.OutcomeInk(f.State()))...)
 	}
 	return out
 }

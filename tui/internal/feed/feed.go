@@ -13,7 +13,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/scenarios/judge/queues"
+	"github.com/ddsctl/ddsctl/scenarios/judge/outcome"
 	"github.com/ddsctl/ddsctl/tui/history"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/pane"
@@ -27,7 +27,7 @@ type Moment struct {
 	Period   time.Duration
 	History  *history.History
 	Memory   *topology.Memory
-	Outcome  queues.Tracker
+	Outcome  *outcome.Tracker
 	Events   []telemetry.Event
 	Lines    []pane.LogLine
 }
@@ -58,8 +58,11 @@ func New(ctx context.Context, s *port.Session, now func() time.Time, past *Past)
 	f := &Feed{Session: s, ctx: ctx, now: now}
 	if past == nil {
 		f.History, f.Memory, f.earlier = history.New(), topology.NewMemory(), s.Past
+		f.Outcome = outcome.New(s.Outcome)
 	} else {
 		f.History, f.Memory, f.timeline = past.history, past.memory, past.timeline
+		f.Outcome = past.outcome
+		f.Outcome.Declare(s.Outcome)
 		f.markGap(past.seen)
 	}
 
@@ -149,7 +152,7 @@ func (f *Feed) absorb(s telemetry.Snapshot, shown func(telemetry.Snapshot) telem
 	}
 	f.Snapshot, f.Period = AlignSnapshot(s, f.timeline.shown)
 	f.Memory.UpdateWith(s, f.Snapshot)
-	f.Outcome.Add(s)
+	f.Outcome.Add(f.Snapshot)
 }
 
 // Lose records that the lab cannot be reached.

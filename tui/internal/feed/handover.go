@@ -68,6 +68,7 @@ func (f *Feed) finishHandover() Replaced {
 	old, h := f.watch, f.handover
 	f.watch, f.Session, f.handover = h.watch, h.watch.session, handover{}
 	f.closing.Go(old.close)
+	f.Outcome.Declare(f.Session.Outcome)
 
 	f.timeline.lines = nil // the new session has read the latest ones again
 	f.Log(h.lines)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/outcome"
 	"github.com/ddsctl/ddsctl/tui/history"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
@@ -14,6 +15,7 @@ import (
 type Past struct {
 	memory   *topology.Memory
 	history  *history.History
+	outcome  *outcome.Tracker
 	timeline timeline
 	seen     time.Time
 }
@@ -24,7 +26,7 @@ func (f *Feed) Keep() *Past {
 		return nil
 	}
 	f.Present()
-	return &Past{f.Memory, f.History, f.timeline.brief(), f.seen}
+	return &Past{f.Memory, f.History, f.Outcome, f.timeline.brief(), f.seen}
 }
 
 // brief returns the timeline without log lines, which are read again, and without single requests, which are large.
@@ -54,6 +56,7 @@ func (f *Feed) recall(shown func(telemetry.Snapshot) telemetry.Snapshot) {
 func (f *Feed) markGap(seen time.Time) {
 	now := f.now()
 	f.History.Add(telemetry.Snapshot{Time: now})
+	f.Outcome.Skip()
 	if t := &f.timeline; len(t.all) > 0 {
 		t.gaps = append(t.gaps, t.all[len(t.all)-1].Time)
 	}

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/outcome"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 	"github.com/ddsctl/ddsctl/tui/history"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
@@ -110,14 +111,20 @@ func (f *Feed) seek(at int) {
 	t.paused, t.shown = true, t.all[:at+1]
 
 	f.Snapshot, f.Period = AlignSnapshot(t.all[at], t.shown)
-	f.History = history.New()
+	f.History, f.Outcome = history.New(), outcome.New(f.Session.Outcome)
 	f.Memory.Reset()
 	for i := first; i <= at; i++ {
 		if t.gapBefore(i) {
 			f.History.Add(telemetry.Snapshot{Time: t.all[i].Time})
+			f.Outcome.Skip()
 		}
 		f.History.Add(t.all[i])
-		f.Outcome.Add(t.all[i])
+		if i == at {
+			f.Outcome.Add(f.Snapshot)
+		} else {
+			f.Outcome.Add(t.all[i])
+		}
+
 		switch {
 		case len(t.all[i].Nodes) == 0:
 		case i == at:

@@ -70,6 +70,7 @@ type Session struct {
 	Project string
 	Lab     string // slug
 	Guide   string // Markdown
+	Outcome format.Outcome
 	Views   []format.View
 	Source  Source
 	Logs    Logs

@@ -10,7 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/wordwrap"
-	"github.com/ddsctl/ddsctl/scenarios/judge/queues"
+	"github.com/ddsctl/ddsctl/scenarios/judge/outcome"
 )
 
 // Piece is a text in one style.
@@ -93,12 +93,15 @@ func ErrorInk(share float64) cell.Ink {
 	return cell.Good
 }
 
-// OutcomeInk returns the colour for a figure of a lab's outcome.
-func OutcomeInk(f queues.Figure) cell.Ink {
-	if f.Alarming {
+// OutcomeInk returns the colour for a state of a lab's outcome. Only trouble has a strong one.
+func OutcomeInk(s outcome.State) cell.Ink {
+	switch s {
+	case outcome.Bad:
 		return cell.Bad
+	case outcome.Degraded:
+		return cell.Warn
 	}
-	return cell.Title
+	return cell.Dim
 }
 
 // Sign returns the prefix and the colour of a changed line.
