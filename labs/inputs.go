@@ -18,7 +18,7 @@ func (l *Lab) InputFiles() []string {
 	if l.Source == SourceCatalogue {
 		return nil
 	}
-	all := slices.Concat(l.composeInputs, l.Project.ComposeFiles)
+	all := l.ComposeInputs()
 	for _, service := range l.Project.Services {
 		for _, mount := range service.Volumes {
 			if mount.Type == types.VolumeTypeBind && !isFolder(mount.Source) {
@@ -43,6 +43,9 @@ func (l *Lab) InputFiles() []string {
 	}
 	return all
 }
+
+// ComposeInputs returns the Compose files, and the files that were read with them, such as .env.
+func (l *Lab) ComposeInputs() []string { return slices.Concat(l.composeInputs, l.Project.ComposeFiles) }
 
 func isFolder(path string) bool {
 	info, err := os.Stat(path)

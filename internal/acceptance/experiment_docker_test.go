@@ -222,7 +222,6 @@ func TestAnExperimentTellsAFixFromACommentAndFromEmptyPages(t *testing.T) {
 	fixed := e.experiment(exit.Done)
 	require.Regexp(t, `(?m)^median of \d+ rounds +base \(\w{7}\) +working tree$`, fixed)
 	require.Regexp(t, `Better over \d+ rounds\.`, fixed)
-	require.Contains(t, fixed, "both sides get the same .env")
 
 	e.commit("lab.yaml", shortExperiment)
 	e.commit("web/web.conf", "# This should be faster.\n"+original)

@@ -46,6 +46,10 @@ type Lab struct {
 	// AllowHosts are the hosts outside the project that its private copies may reach: names, addresses or subnets, each
 	// with an optional port, such as mail.example.org:587. The word all allows everything. Default: none.
 	AllowHosts []string `json:"allow_hosts,omitempty" yaml:"allow_hosts,omitempty"`
+	// SameOnBothSides are the untracked files and the local images that are not made from the repository's files, so
+	// that no change can be in them. `ddsctl experiment --before` gives both sides the same ones. A path is relative to
+	// this file, and can have wildcards as in .dockerignore. Default: none.
+	SameOnBothSides []string `json:"same_on_both_sides,omitempty" yaml:"same_on_both_sides,omitempty"`
 	// Services are properties of services that Compose cannot express, by the name of the service.
 	Services map[string]Service `json:"services,omitempty" yaml:"services,omitempty" names:"service,strict"`
 	// Links are the expected connections of the lab, which are drawn even before there is traffic.

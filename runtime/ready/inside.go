@@ -36,7 +36,7 @@ func (w *Waiter) command(ctx context.Context, target Target, probe Probe) error 
 		failure += ": " + text
 	}
 	if target.Optional && w.isUnhealthy(ctx, target) {
-		return fmt.Errorf("its healthcheck failed several times (%s): %w", failure, errHopeless)
+		return fmt.Errorf("its healthcheck failed several times (%s): %w", failure, ErrHopeless)
 	}
 	return errors.New(failure)
 }
@@ -46,8 +46,8 @@ func (w *Waiter) isUnhealthy(ctx context.Context, target Target) bool {
 	return err == nil && c.Health == engine.HealthUnhealthy
 }
 
-// errHopeless means that further attempts cannot succeed.
-var errHopeless = errors.New("it will not become healthy")
+// ErrHopeless means that further attempts cannot succeed.
+var ErrHopeless = errors.New("it will not become healthy")
 
 // healthcheck asks the engine for the result of the container's own healthcheck.
 func (w *Waiter) healthcheck(ctx context.Context, target Target) error {
@@ -59,10 +59,10 @@ func (w *Waiter) healthcheck(ctx context.Context, target Target) error {
 	case engine.HealthHealthy:
 		return nil
 	case engine.HealthUnhealthy:
-		return fmt.Errorf("its healthcheck failed several times: %w", errHopeless)
+		return fmt.Errorf("its healthcheck failed several times: %w", ErrHopeless)
 	case "":
 		if c.Running() {
-			return fmt.Errorf("another service waits until it is healthy, but neither the service nor its image has a healthcheck: %w", errHopeless)
+			return fmt.Errorf("another service waits until it is healthy, but neither the service nor its image has a healthcheck: %w", ErrHopeless)
 		}
 	}
 	return errors.New("the first healthcheck has not succeeded yet")

@@ -284,7 +284,7 @@ func (w *Waiter) repeat(ctx context.Context, target Target, probe Probe, exits <
 		switch {
 		case err == nil:
 			return nil
-		case errors.Is(err, errHopeless):
+		case errors.Is(err, ErrHopeless):
 			return hint.Wrap(fmt.Errorf("service %q: container %s: %w", target.Service, target.Name, err),
 				"look at its log: `ddsctl lab logs %s`", target.Service)
 		case ctx.Err() != nil:

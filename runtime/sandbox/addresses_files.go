@@ -54,6 +54,11 @@ func (m Moved) isIn(file string) bool {
 	return err == nil && m.In(string(text)) != string(text)
 }
 
+// FilesWithAddresses returns the originals of the files that MoveAddresses changes.
+func (s Sandbox) FilesWithAddresses(mount Mounted) []string {
+	return s.Moved().filesWithAddresses(mount.Original, mount.isWritten)
+}
+
 // MoveAddresses changes the addresses in the copy of a mount. It returns the originals of the files that it could not
 // change.
 func (s Sandbox) MoveAddresses(mount Mounted) (unchanged []string) {

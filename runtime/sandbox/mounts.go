@@ -184,6 +184,23 @@ func (s Sandbox) MarkCopied(m Mounted) error {
 // MountFolders returns the folders with the copies of mounts. Once they are removed, all mounts are Uncopied again.
 func (s Sandbox) MountFolders() []string { return []string{s.Path(copiedFolder), s.Path(mountsFolder)} }
 
+// SetMountsAside moves the copies of a stopped project's mounts to another folder of the sandbox, and returns those that
+// its services can write to. All mounts are then Uncopied again.
+func (s Sandbox) SetMountsAside(project *types.Project, folder string) ([]Mounted, error) {
+	if err := os.RemoveAll(s.Path(copiedFolder)); err != nil {
+		return nil, err
+	}
+
+	written := slices.DeleteFunc(s.Uncopied(project), func(m Mounted) bool { return !m.isWritten })
+	if len(written) == 0 {
+		return nil, nil
+	}
+	for i, m := range written {
+		written[i].Copy = s.Path(folder, strings.TrimPrefix(m.Copy, s.Path(mountsFolder)))
+	}
+	return written, os.Rename(s.Path(mountsFolder), s.Path(folder))
+}
+
 func (s Sandbox) copiedMark(original string) string {
 	return s.Path(copiedFolder, fmt.Sprintf("%x", sha256.Sum256([]byte(original))))
 }

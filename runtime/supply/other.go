@@ -28,6 +28,9 @@ func (c *call) other(ctx context.Context, t *task, r Request) (id, how string, e
 		return c.presentAs(ctx, r.Ref, pulled)
 	case "never":
 		image, found, err := c.find(ctx, r.Ref)
+		if err == nil && !found && r.Build != nil {
+			return c.buildSection(ctx, t, r)
+		}
 		if err == nil && !found {
 			err = hint.Wrap(fmt.Errorf("image %s is not on this machine, and its pull_policy is never: %w", r.Ref, engine.ErrNotFound),
 				"load or build it (`docker load`, `docker build`), or change pull_policy to missing")

@@ -236,6 +236,7 @@ func TestPullPolicies(t *testing.T) {
 		{name: "always, with a build section", policy: "always", build: true, want: "built"},
 		{name: "never and present", policy: "never", present: true, want: "present"},
 		{name: "never and absent", policy: "never", remote: true, want: "its pull_policy is never"},
+		{name: "never and absent, with a build section", policy: "never", remote: true, build: true, want: "built"},
 		{name: "build", policy: "build", present: true, remote: true, build: true, want: "built"},
 		{name: "build without a section", policy: "build", remote: true, want: "no `build` section"},
 		{name: "if_not_present", policy: "if_not_present", present: true, want: "present"},

@@ -34,8 +34,8 @@ func applyOwnTags(project *types.Project) {
 			}
 
 			own := extension.OwnRepository(project.Name) + name + "." + tag
-			for _, original := range append([]string{imageOf(project, name)}, service.Build.Tags...) {
-				renamed[withoutLatest(original)], tags[withoutLatest(original)] = own, tag
+			for _, original := range NamesOf(project, name) {
+				renamed[original], tags[original] = own, tag
 			}
 			tags[own] = tag
 			build := *service.Build
@@ -78,6 +78,24 @@ func basesOfService(project *types.Project, service types.ServiceConfig) (refs [
 		refs = append(refs, withoutLatest(ref))
 	}
 	return refs
+}
+
+// NamesOf returns the names by which other services can run or build on the image that a service builds, without the
+// tag latest. In a private copy, they include the name that Docker Compose derives for the original.
+func NamesOf(project *types.Project, name string) []string {
+	service := project.Services[name]
+	if service.Build == nil {
+		return nil
+	}
+
+	names := append([]string{imageOf(project, name)}, service.Build.Tags...)
+	if original := extension.OriginalProject(service); original != "" && service.Image == "" {
+		names = append(names, original+"-"+name)
+	}
+	for i := range names {
+		names[i] = withoutLatest(names[i])
+	}
+	return names
 }
 
 // imageOf returns the name of a service's image, which Docker Compose derives if the service has none.

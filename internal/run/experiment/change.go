@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"
+	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
 )
 
@@ -26,6 +27,8 @@ type change struct {
 	commit git.Revision
 	tree   git.WorkingTree
 	after  *labs.Lab // the project in the working tree
+
+	difference difference
 }
 
 // workingTree is the label of the design with the change.
@@ -59,7 +62,7 @@ func runChange(ctx context.Context, ws *workspace.Workspace, o Options, after *l
 	done()
 
 	for _, plan := range plans {
-		r, err := change{o, plan, commit, tree, after}.run(ctx, ws)
+		r, err := change{Options: o, Plan: plan, commit: commit, tree: tree, after: after}.run(ctx, ws)
 		if err != nil {
 			return results, err
 		}
@@ -79,12 +82,12 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 		if err != nil {
 			return err
 		}
-		done := ws.Working(c.control(), "comparing its files")
-		same, err := before.runsLike(ctx, c.after)
-		done()
-		if err != nil || same {
-			r = c.sameResult(len(c.after.Project.ServicesWithBuild()) > 0)
+		if c.difference, err = c.differenceFrom(ctx, outer, before); err != nil {
 			return err
+		}
+		var isSettled bool
+		if r, isSettled = c.withoutRounds(); isSettled {
+			return nil
 		}
 
 		return ws.InSandbox(ctx, func(inner *workspace.Workspace) (err error) {
@@ -95,6 +98,7 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 			}
 			control, own := c.newSide(inner, before.ref, c.control()), c.newSide(outer, c.Ref, workingTree)
 			control.checkout, own.checkout = outer.Sandbox, outer.Sandbox
+			control.project, own.project = before.lab.Project, c.after.Project
 			defer control.ws.Close()
 			defer own.ws.Close()
 
@@ -133,26 +137,49 @@ func openSide(ctx context.Context, source workspace.Source, ref, name string) (*
 	return source.Open(ctx, ref)
 }
 
+func (c change) differenceFrom(ctx context.Context, ws *workspace.Workspace, before checkout) (difference, error) {
+	client, err := ws.Engine(ctx)
+	if err != nil {
+		return difference{}, err
+	}
+
+	defer ws.Working(c.control(), "comparing what it runs")()
+	return before.differenceTo(ctx, c.after, imagesOf(client))
+}
+
+// withoutRounds returns the result, and true, if the difference between the sides settles it.
+func (c change) withoutRounds() (result, bool) {
+	if problem := c.difference.undeclared.problem(); problem != "" {
+		r := c.undecided(problem)
+		r.Change.Notes = append([]rounds.Note{c.difference.undeclared.advice(c.after)}, r.Change.Notes...)
+		return r, true
+	}
+	if len(c.difference.Services) == 0 {
+		return c.sameResult(!c.difference.mayHideInImage), true
+	}
+	return result{}, false
+}
+
 // sameResult is the result for two sides that would run the same thing. Such a change does no harm. If there is no
-// change at all, the user has named the wrong revision. If the project builds no image, its code may be in images that
-// another tool builds, whatever files it mounts, and no change to that code could show.
-func (c change) sameResult(buildsImages bool) result {
-	const sameness = "%s and the working tree would run the same thing. They have the same Compose settings, " +
-		"mounted files and build contexts. %sA service without \"build\" runs the same image on both sides."
+// change at all, the user has named the wrong revision. seesCode is false if the project's code may be in an image from
+// a registry, so that no change to that code could show.
+func (c change) sameResult(seesCode bool) result {
 	const nothing = "There is nothing to compare: "
-	explain := func(advice string) string { return fmt.Sprintf(sameness, c.control(), advice) }
+	sameness := c.control() + " and the working tree would run the same thing. " +
+		"They have the same images, mounts and settings."
 
 	isSameCommit := c.tree.Clean && c.tree.Commit == c.commit.Commit
 	switch {
-	case !buildsImages && !isSameCommit:
-		return c.undecided(nothing + explain(`If your code is in an image, add "build" to its service. `))
+	case !seesCode && !isSameCommit:
+		return c.undecided(nothing + sameness + ` If your code is in an image, add "build" to its service. ` +
+			"Otherwise, list the images under same_on_both_sides in lab.yaml.")
 	case c.Plan.Should != rounds.NotHarm, isSameCommit:
-		return c.undecided(nothing +
-			explain("If you have committed the change, name an earlier revision, such as HEAD~1. "))
+		return c.undecided(nothing + sameness +
+			" If you have committed the change, name an earlier revision, such as HEAD~1.")
 	}
 
-	r := c.undecided("No harm: " + explain(""))
-	r.passesUnplayed = true
+	r := c.undecided("No harm: " + sameness)
+	r.unplayed = expect.Holds
 	return r
 }
 

@@ -20,6 +20,8 @@ type changeReport struct {
 	Uncommitted bool   `json:"uncommitted"`
 	Command     string `json:"command"`
 
+	Difference difference `json:"difference"`
+
 	Rounds  int            `json:"rounds"`
 	Figures []changeFigure `json:"figures"`
 	Notes   []rounds.Note  `json:"notes"`
@@ -48,7 +50,7 @@ func (c change) undecided(problem string) result {
 
 	r.Change = &changeReport{
 		Before: c.commit.Commit, After: c.tree.Commit, Uncommitted: !c.tree.Clean, Command: c.command(),
-		control: c.control(), tree: c.tree.String(),
+		Difference: c.difference, control: c.control(), tree: c.tree.String(),
 	}
 	if c.commit.Caveat != "" {
 		r.Change.Notes = []rounds.Note{{Text: c.commit.Caveat}}

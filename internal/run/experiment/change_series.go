@@ -49,6 +49,8 @@ type series struct {
 	evidence *evidence
 	began    time.Time
 	copies   [2]contender
+	// headStart is how long it has taken, before play, to build the images and to start the first round's copies.
+	headStart time.Duration
 
 	sides     [2]rounds.Side
 	disturbed int // the number of rounds that did not count
@@ -80,7 +82,7 @@ func (s *series) play(ctx context.Context) (problem string, err error) {
 
 		took := time.Since(began)
 		if isFirst {
-			took -= s.building()
+			took += s.headStart - s.building()
 		}
 		if counted == 0 && s.verdict.Rounds == 1 {
 			s.tellLength(took)
@@ -231,6 +233,9 @@ func (s *series) onBoth(ctx context.Context, number int,
 }
 
 func (s *series) title(number, side int) string {
+	if number == 0 {
+		return "before the rounds, " + s.sides[side].Label
+	}
 	return fmt.Sprintf("round %d, %s", number, s.sides[side].Label)
 }
 

@@ -9,12 +9,15 @@ import (
 	"sync"
 	"time"
 
+	"github.com/compose-spec/compose-go/v2/types"
+
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/runtime/egress"
+	"github.com/ddsctl/ddsctl/runtime/extension"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
@@ -30,6 +33,7 @@ type sideCopy struct {
 	ws         *workspace.Workspace // prints to said, because both sides start at the same time
 	said       *sideOutput
 	ref, label string
+	project    *types.Project  // as the side's files describe it
 	checkout   sandbox.Sandbox // has the files of the revision
 
 	starts     int
@@ -78,6 +82,7 @@ func (s *sideCopy) ensure(ctx context.Context, tell func(string)) (*workspace.En
 	request.Adjust = func(lab *labs.Lab) {
 		lab.Format = cmp.Or(lab.Format, &format.Lab{})
 		lab.Format.Workloads = s.Workloads
+		restoreBuilds(lab.Project, s.project)
 	}
 
 	tell("starting")
@@ -97,6 +102,17 @@ func (s *sideCopy) ensure(ctx context.Context, tell func(string)) (*workspace.En
 		s.ws.Warn(up.Result.Warnings...)
 	}
 	return up, nil
+}
+
+// restoreBuilds makes a copy build all images that its original can build. Other private copies run the existing image
+// of a service with pull_policy: never, which would be the same on both sides.
+func restoreBuilds(copied, original *types.Project) {
+	for name, service := range copied.Services {
+		if build := original.Services[name].Build; build != nil && service.Build == nil {
+			service.Build = build
+			copied.Services[name] = extension.WithOwnTag(service, "copy")
+		}
+	}
 }
 
 func (s *sideCopy) player(tell func(string)) rounds.Player {

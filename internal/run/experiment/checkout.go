@@ -53,9 +53,6 @@ func checkOut(ctx context.Context, ws *workspace.Workspace, o Options, commit gi
 	if err != nil {
 		return c, err
 	}
-	if len(c.ignored) > 0 {
-		ws.Say("note: both sides get the same %s, which Git does not track", someOf(c.ignored))
-	}
 
 	if c.lab, err = openSide(ctx, source, c.ref, c.name); err != nil {
 		return c, c.unreadable(ws.Sandbox, err)

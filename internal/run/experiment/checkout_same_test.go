@@ -128,10 +128,10 @@ func TestBothSidesHaveTheIgnoredFilesOfASubmodule(t *testing.T) {
 	r.Commit(nil)
 	r.Write("deploy/pages/library/built", "output")
 
-	_, same, err := r.checkOut()
-	require.NoError(t, err)
-	require.True(t, same)
-	require.Contains(t, r.said.String(), "both sides get the same deploy/pages/library/built")
+	requireFiles(t, r.control("HEAD"), files{"deploy/pages/library/built": "output"})
+	d := r.difference(imagesHere{})
+	require.Empty(t, d.Services)
+	require.Equal(t, []string{"pages/library/built"}, d.undeclared.files)
 }
 
 func TestAHookOfALinkedWorktreeComparesTheProjectsOwnFolder(t *testing.T) {

@@ -57,8 +57,8 @@ func (r repository) checkOutAt(name string) (c checkout, same bool, err error) {
 	if c, err = checkOut(ctx, ws, o, commit, after); err != nil {
 		return c, false, err
 	}
-	same, err = c.runsLike(ctx, after)
-	return c, same, err
+	d, err := c.differenceTo(ctx, after, imagesHere{})
+	return c, len(d.Services) == 0, err
 }
 
 // control returns the root of a revision's files.
@@ -81,7 +81,8 @@ func requireFiles(t *testing.T, root string, want files) {
 func TestARevisionGetsItsOwnSourceAndTheIgnoredFilesThatItUses(t *testing.T) {
 	r := newRepository(t, files{
 		"deploy/compose.yaml": "services: {web: {build: ../web, env_file: secret.env, volumes: [./certs:/certs]}}",
-		"web/Dockerfile":      "FROM scratch", "web/main.py": "old", ".gitignore": "*.env\ncerts\nnode_modules\n",
+		"web/Dockerfile":      "FROM scratch\nCOPY . /", "web/main.py": "old",
+		".gitignore":        "*.env\ncerts\nnode_modules\n",
 		"deploy/secret.env": "A=1", "deploy/certs/key.pem": "key", "node_modules/large.js": "unused",
 	})
 	library := newRepository(t, files{"retry.py": "old"})
@@ -110,7 +111,7 @@ func TestOnlyAChangeThatReachesAContainerMakesADifference(t *testing.T) {
 	}{
 		{"README.md", "new", true},
 		{"deploy/compose.yaml", "# a comment\n" + project, true},
-		{"deploy/compose.yaml", project + "volumes: {data: {}}", false},
+		{"deploy/compose.yaml", project + "networks: {default: {internal: true}}", false},
 		{"deploy/c.conf", "new", false},
 		{"deploy/src/main.py", "new", false},
 		{"deploy/src/untracked.py", "new", false},

@@ -86,8 +86,13 @@ func (r report) asRuns() (runs []record.Record) {
 	for _, e := range r.Experiments {
 		run := record.Record{Scenario: e.Name, Lab: r.Lab, Start: r.Start, End: r.Start.Add(share)}
 		run.Refused = e.refused
-		if len(e.Designs) == 0 && !e.passesUnplayed {
+		if len(e.Designs) == 0 && e.unplayed == "" {
 			run.Error = e.Problem
+		}
+		if e.unplayed == expect.Fails {
+			run.Expectations = []expect.Result{{
+				Text: `"` + workingTree + `" should start`, Verdict: e.unplayed, Expected: "it to start", Why: e.Problem,
+			}}
 		}
 
 		for _, d := range e.Designs[min(1, len(e.Designs)):] {

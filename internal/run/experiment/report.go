@@ -53,7 +53,7 @@ type result struct {
 	unmeasuredPrice string
 	refused         egress.Refusals // see report.Refused
 	drawn           card.Table      // with a row for each design
-	passesUnplayed  bool            // the Problem says why no round was needed
+	unplayed        expect.Verdict  // a verdict that needed no round, or ""; the Problem has the reason
 }
 
 // design is one row of a table.
@@ -189,8 +189,8 @@ func (r *report) conclude() {
 	var all []expect.Verdict
 	for i, e := range r.Experiments {
 		var own []expect.Verdict
-		if e.passesUnplayed {
-			own = append(own, expect.Holds)
+		if e.unplayed != "" {
+			own = append(own, e.unplayed)
 		}
 		for _, d := range e.judged() {
 			own = append(own, d.Verdict)

@@ -37,6 +37,23 @@ func (c *Client) Image(ctx context.Context, ref string) (_ engine.Image, err err
 	return i, nil
 }
 
+// WasPulled reports whether the engine's records show that an image has its name from a registry. Podman and Docker's
+// containerd store before API 1.53 keep no such record.
+func (c *Client) WasPulled(ctx context.Context, ref string) (_ bool, err error) {
+	ctx, answered := c.withTimeout(ctx, 0)
+	defer answered(&err)
+	result, err := c.api.ImageInspect(ctx, ref)
+	if err != nil {
+		return false, c.wrap(err, "find image %s", ref)
+	}
+
+	if origin := result.Identity; origin != nil {
+		return len(origin.Pull) > 0 && len(origin.Build) == 0, nil
+	}
+	// An image that was built here and pushed has a digest too, but a pull sets no time of tagging.
+	return len(result.RepoDigests) > 0 && result.Metadata.LastTagTime.IsZero() && !c.isPodman(ctx), nil
+}
+
 // Images lists the images that carry a label, given as NAME or NAME=VALUE.
 func (c *Client) Images(ctx context.Context, label string) (_ []engine.Image, err error) {
 	ctx, answered := c.withTimeout(ctx, 0)
