@@ -36,10 +36,13 @@ func (s *Series) push(v float64) {
 // Workload contains the series of a workload.
 type Workload struct {
 	Asked, Achieved, Failed, Dropped Series // per second
-	P50, P99, P999                   Series // seconds
+	P50, P99, P999                   Series // of each interval, in seconds
 	Histograms                       [][]telemetry.Bucket
 	Last                             telemetry.Traffic
-	fresh                            bool
+
+	served, failed, waiting Series // see Users
+	flow                    flow
+	fresh                   bool
 }
 
 // Node contains the series of a node.
@@ -79,11 +82,12 @@ func (h *History) Add(s telemetry.Snapshot) {
 		h.Times = append(h.Times[:0], h.Times[len(h.Times)-Keep:]...)
 	}
 	for _, t := range s.Traffic {
-		h.workload(t)
+		h.workload(t, s.Time)
 	}
 	for _, w := range h.Workloads {
 		if !w.fresh {
 			w.push(math.NaN(), math.NaN(), math.NaN(), math.NaN(), telemetry.Latency{}, nil)
+			w.pushFlow(flow{served: math.NaN(), failed: math.NaN(), waiting: math.NaN()})
 		}
 		w.fresh = false
 	}
@@ -102,17 +106,25 @@ func (h *History) Add(s telemetry.Snapshot) {
 	h.faults(s)
 }
 
-func (h *History) workload(t telemetry.Traffic) {
+func (h *History) workload(t telemetry.Traffic, now time.Time) {
 	w := h.Workloads[t.Workload]
 	if w == nil {
 		w = &Workload{}
 		h.Workloads[t.Workload] = w
-		h.fill(&w.Asked, &w.Achieved, &w.Failed, &w.Dropped, &w.P50, &w.P99, &w.P999)
+		h.fill(&w.Asked, &w.Achieved, &w.Failed, &w.Dropped, &w.P50, &w.P99, &w.P999, &w.served, &w.failed, &w.waiting)
 		w.Histograms = make([][]telemetry.Bucket, len(w.Asked.values))
 	}
 	w.fresh, w.Last = true, t
-	t = t.Steadied()
-	w.push(t.Asked, t.Achieved, t.Achieved-t.Succeeded, t.Dropped, t.Latency, t.Histogram)
+	steady := t.Steadied()
+	w.push(steady.Asked, steady.Achieved, steady.Achieved-steady.Succeeded, steady.Dropped, t.Latency, t.Histogram)
+	w.pushFlow(w.flow.next(t, now))
+}
+
+func (w *Workload) pushFlow(f flow) {
+	w.flow = f
+	w.served.push(f.served)
+	w.failed.push(f.failed)
+	w.waiting.push(f.waiting)
 }
 
 func (w *Workload) push(asked, achieved, failed, dropped float64, l telemetry.Latency, histogram []telemetry.Bucket) {
@@ -212,7 +224,7 @@ func (h *History) faults(s telemetry.Snapshot) {
 		if known < 0 {
 			h.Faults = append(h.Faults, Span{Fault: f})
 		} else {
-			h.Faults[known].Fault = f
+			h.Faults[known] = Span{Fault: f} // it has not ended if it is back after a gap
 		}
 	}
 	if len(h.Times) > 0 && len(h.Faults) > 200 {

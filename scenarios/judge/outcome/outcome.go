@@ -49,6 +49,7 @@ type Tracker struct {
 	figures  []*Figure
 	users    users
 	states   []State
+	slow     []bool
 }
 
 // New returns a Tracker for what a lab declares. The zero Outcome is that of any other project.
@@ -88,7 +89,7 @@ func (t *Tracker) Add(s telemetry.Snapshot) {
 	if !complete && !state.Troubled() { // good news needs all its measurements
 		state = Unmeasured
 	}
-	t.states = push(t.states, state)
+	t.states, t.slow = push(t.states, state), push(t.slow, t.users.now.slow.now > 0)
 }
 
 // Skip adds a point without measurements, for a time in which the lab was not watched.
@@ -96,7 +97,7 @@ func (t *Tracker) Skip() {
 	for _, f := range t.figures {
 		f.skip()
 	}
-	t.states = push(t.states, Unmeasured)
+	t.states, t.slow = push(t.states, Unmeasured), push(t.slow, false)
 }
 
 // State returns the worst state of the requests and the figures. It is only Good if all of them are measured.
@@ -104,6 +105,9 @@ func (t *Tracker) State() State { return latest(t.states) }
 
 // States returns up to n of the most recent states.
 func (t *Tracker) States(n int) []State { return last(t.states, n) }
+
+// Slow returns for up to n of the most recent points whether requests were much slower than usual.
+func (t *Tracker) Slow(n int) []bool { return last(t.slow, n) }
 
 // Figures returns the figures that the lab declares, in their order.
 func (t *Tracker) Figures() []*Figure { return t.figures }

@@ -61,8 +61,9 @@ func (t *Trials) play(role trylist.Role) tea.Cmd {
 	return t.feed.PlayFrom(r.Trials[i].Began.Add(-leadIn))
 }
 
-// Follow updates the table of a recording for the moment on display.
+// Follow keeps the curves of a control that has ended, and updates the table of a recording for the moment on display.
 func (t *Trials) Follow() {
+	t.keepControl()
 	r, now := t.recording, t.feed.Snapshot.Time
 	if r == nil {
 		return

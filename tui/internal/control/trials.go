@@ -39,6 +39,8 @@ type Trials struct {
 
 	before telemetry.Snapshot // the lab before the latest trial was prepared
 
+	controls map[string]keptControl // by the name of the experiment
+
 	recording *recording
 	onStart   func(format.Experiment)
 }
@@ -49,6 +51,7 @@ func NewTrials(
 ) *Trials {
 	t := &Trials{ctx: ctx, actions: a, design: d, feed: f, screen: s, onStart: started}
 	t.logs, t.rows, t.opened = map[string]experiment.Log{}, map[string]string{}, s.Now()
+	t.controls = map[string]keptControl{}
 	a.OnSubmit(t.submitted)
 	a.OnStart(t.started)
 	a.OnEnd(t.ended)

@@ -26,6 +26,7 @@ func drawBar(r cell.Region, name string, pieces []piece, full float64, key *lege
 	pieces = slices.DeleteFunc(slices.Clone(pieces), func(p piece) bool { return p.size <= 0 })
 	sum := 0.0
 	for i, p := range pieces {
+		p.look = p.look.thin()
 		sum += p.size
 		// The smallest piece still gets a column: one dead item matters.
 		end := max(min(int(math.Round(sum/full*float64(r.W))), r.W-(len(pieces)-1-i)), used+1)
@@ -44,7 +45,7 @@ func drawBar(r cell.Region, name string, pieces []piece, full float64, key *lege
 
 // drawPiece fills a row, and returns the label that fits, or "".
 func drawPiece(r cell.Region, p piece) (label string) {
-	style := cell.In(p.look.ink)
+	style := cell.In(p.look.textInk())
 	margin := 2
 	if p.look.solid() {
 		style = style.With(cell.Reverse)
@@ -120,17 +121,6 @@ func fitRows[Row any](rows []Row, room int, severity func(Row) int) ([]Row, []re
 
 // withUnit formats a value in a unit that a lab has declared.
 func withUnit(value float64, unit string) string { return numfmt.WithUnit(value, cell.Sanitize(unit)) }
-
-// brief formats a value without a word as its unit, which would only be repeated.
-func brief(value float64, unit string) string {
-	if slices.Contains([]string{"/s", "s", "B", "B/s", "%"}, unit) {
-		return withUnit(value, unit)
-	}
-	if strings.HasSuffix(unit, "/s") {
-		return numfmt.Rate(value)
-	}
-	return numfmt.ExactCount(value)
-}
 
 // has reports whether one of the view's series is of a kind.
 func (v *View) has(kind series.Kind) bool {

@@ -40,8 +40,8 @@ func (v *View) hasRuns() bool {
 	return slices.ContainsFunc(v.Series, func(s format.Series) bool { return s.Run != "" })
 }
 
-// cells draws a cell for each key or, without keys, for each thing that is counted. Warnings, failures and cells that
-// have just changed are bright, and the others low.
+// cells draws a cell for each key or, without keys, for each thing that is counted. Warnings and failures are
+// blocks, cells that have just changed are half as high, and the others are lines.
 func (v *View) cells(past history) Picture {
 	now, earlier := past.now(), past.last(fresh + time.Second)[0]
 	runs := slices.SortedFunc(maps.Keys(now.runs), naturally)
@@ -215,15 +215,13 @@ func (v *View) drawItem(r cell.Region, it item, key *legend) {
 		key.note(l, it.part, drawPiece(r, piece{look: l, labels: labels}))
 		return
 	}
-	low := look{l.ink, '▄'}
-	switch {
-	case l == idle:
-		low.fill = '▂'
-	case name != "" && cell.Width(name)+2 <= r.W:
-		low.fill = '━'
+	low := look{l.ink, '━'}
+	if l == idle {
+		low = idle.thin()
 	}
-	if !it.changed || l == idle {
-		l = low
+	l = low
+	if it.changed && low.fill == '━' {
+		l.fill = '▄'
 	}
 	key.note(low, it.part, drawPiece(r, piece{look: l, labels: []string{name, shortName(name)}}))
 }

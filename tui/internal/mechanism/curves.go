@@ -6,8 +6,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/series"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/timeline"
 )
 
 const (
@@ -22,7 +25,7 @@ const (
 // curve is one amount over time.
 type curve struct {
 	name   string
-	ink    cell.Ink
+	look   look
 	scale  scale
 	values []float64 // for each table; NaN if it was not measured
 	gaps   []state   // why
@@ -35,11 +38,8 @@ type scale struct {
 	limit float64
 }
 
-// curves draws each part of each row as an amount over time.
-func (v *View) curves(past history) Picture {
-	past, axis := v.period(past)
-	var curves []curve
-	tops := map[scale]float64{}
+// curvesOf returns each part of each row as an amount over time.
+func (v *View) curvesOf(past history) (curves []curve) {
 	for _, name := range past.rows() {
 		parts := past.partsOf(name)
 		for _, a := range parts.amounts {
@@ -48,17 +48,40 @@ func (v *View) curves(past history) Picture {
 				c.name = strings.TrimPrefix(name+": "+a.part, ": ")
 			}
 			curves = append(curves, c)
-			tops[c.scale] = max(tops[c.scale], c.peak, cmp.Or(c.scale.limit, v.Of), math.SmallestNonzeroFloat64)
 		}
 	}
-	body := func(r cell.Region) []remark { return drawCurves(r, curves, tops, past, axis) }
-	tallest := v.height(curveHeight * len(curves))
-	return Picture{Rows: v.height(len(curves)), Tallest: tallest, body: body}
+	return curves
+}
+
+// Curves returns the amounts of a history in some Snapshots, by the names of their rows. Other views have none.
+func Curves(declared format.View, snapshots []telemetry.Snapshot) map[string]timeline.Series {
+	v := New(declared)
+	if v.Draw != drawHistory || v.mistake != nil || len(snapshots) == 0 {
+		return nil
+	}
+
+	past, all := v.read(snapshots), map[string]timeline.Series{}
+	times := past.times()
+	for _, c := range v.curvesOf(past) {
+		all[c.name] = timeline.Series{Times: times, Values: c.values}
+	}
+	return all
+}
+
+// curves draws the amounts of a history.
+func (v *View) curves(past history) timed {
+	curves, times := v.curvesOf(past), past.times()
+	t := timed{tallest: curveHeight}
+	for _, c := range curves {
+		t.names = append(t.names, c.name)
+	}
+	t.draw = func(r cell.Region, g timeline.Grid) []remark { return v.drawCurves(r, g, curves, times) }
+	return t
 }
 
 func (v *View) curve(past history, name string, part amount) curve {
 	declared := v.Series[part.series]
-	c := curve{name: name, ink: v.palette.looks[part.part].ink, values: make([]float64, len(past)),
+	c := curve{name: name, look: v.palette.looks[part.part], values: make([]float64, len(past)),
 		gaps: make([]state, len(past)), scale: scale{cmp.Or(declared.Unit, v.Unit), declared.Limit}}
 	period := time.Duration(0)
 	if v.series[part.series].query.Kind(c.scale.unit) == series.Rate {
@@ -82,7 +105,10 @@ func (c curve) inkOf(value float64) cell.Ink {
 	if c.scale.limit > 0 && value >= atLimit*c.scale.limit {
 		return cell.Bad
 	}
-	return c.ink
+	if c.look.severity() == 0 {
+		return timeline.Quiet
+	}
+	return c.look.ink
 }
 
 func (c curve) severity() int {
@@ -95,8 +121,8 @@ func (c curve) severity() int {
 // result returns the amount now, and what gives the curve its scale: its limit, or a peak that is over.
 func (c curve) result() (now remark, scale string) {
 	value, unit, limit := c.values[len(c.values)-1], c.scale.unit, c.scale.limit
-	now = remark{brief(value, unit), c.inkOf(value)}
-	if value == 0 {
+	now = remark{timeline.Brief(value, unit), c.inkOf(value)}
+	if value == 0 || now.ink == timeline.Quiet {
 		now.ink = cell.Plain
 	}
 	switch {
@@ -104,64 +130,46 @@ func (c curve) result() (now remark, scale string) {
 		gap := c.gaps[len(c.gaps)-1]
 		return remark{gap.label, gap.look.ink}, ""
 	case limit > 0 && value > limit:
-		return now, ", limit " + brief(limit, unit)
+		return now, ", limit " + timeline.Brief(limit, unit)
 	case limit > 0:
-		return now, " of " + brief(limit, unit)
+		return now, " of " + timeline.Brief(limit, unit)
 	case c.peak > 1.3*value:
-		return now, ", peak " + brief(c.peak, unit)
+		return now, ", peak " + timeline.Brief(c.peak, unit)
 	}
 	return remark{withUnit(value, unit), now.ink}, ""
 }
 
-func drawCurves(r cell.Region, curves []curve, tops map[scale]float64, past history, axis timeAxis) []remark {
-	curves, remarks := fitRows(curves, max(r.H-1, 1), curve.severity)
-	// The figures change all the time, and the curves must not move with them.
-	const leastRight, step = 16, 4
-	left, right := 0, leastRight
+func (v *View) drawCurves(r cell.Region, g timeline.Grid, curves []curve, times []time.Time) []remark {
+	control, tops := g.Control.Views[v.Name], map[scale]float64{}
 	for _, c := range curves {
-		now, scale := c.result()
-		left = max(left, nameWidth([]string{c.name}, r.W))
-		right = max(right, (cell.Width(now.text+scale)+step)/step*step)
+		tops[c.scale] = max(tops[c.scale], c.peak, cmp.Or(c.scale.limit, v.Of), g.ControlPeak(control[c.name]))
 	}
-	axis.width = max(r.W-left-right, 1)
-	y, height := 0, max((r.H-1)/len(curves), 1)
-	for _, c := range curves {
-		c.draw(r.Sub(left, y, axis.width, height), tops[c.scale], past, axis)
-		y += height
-		drawName(r, y-1, left, c.name, cell.Title)
+
+	curves, remarks := fitRows(curves, max(r.H, 1), curve.severity)
+	height := min(max(r.H/max(len(curves), 1), 1), curveHeight)
+	for n, c := range curves {
+		row := r.Sub(0, n*height, r.W, height)
 		now, scale := c.result()
-		x := left + axis.width + 1
-		x += r.Text(x, y-1, now.text, cell.In(now.ink).With(cell.Bold), r.W-x)
-		r.Text(x, y-1, scale, cell.In(cell.Dim), r.W-x)
+		c.drawGaps(g.Field(row).Sub(0, height-1, g.Width, 1), g, times)
+		timeline.Chart{
+			Name: c.name, Times: times, Top: tops[c.scale], Limit: c.scale.limit, Control: control[c.name],
+			Layers: []timeline.Layer{{Values: c.values, Ink: func(i int) cell.Ink { return c.inkOf(c.values[i]) }}},
+			Format: func(value float64) string { return timeline.Brief(value, c.scale.unit) },
+			Now:    []timeline.Figure{{Text: now.text, Ink: now.ink, Aside: scale}},
+		}.Draw(row, g)
 	}
-	axis.draw(r.Sub(left, y, r.W-left, 1), past)
 	return remarks
 }
 
-// draw draws the highest value of each column, so that a short peak stays visible.
-func (c curve) draw(r cell.Region, top float64, past history, axis timeAxis) {
-	highest, gaps := map[int]float64{}, make([]state, axis.width)
-	for i, value := range c.values {
-		for x, end := axis.columns(past, i); x < end; x++ {
-			if math.IsNaN(value) {
-				gaps[x] = c.gaps[i]
-			} else {
-				highest[x] = max(highest[x], value)
-			}
+// drawGaps draws the reasons for the times in which a curve was not measured.
+func (c curve) drawGaps(r cell.Region, g timeline.Grid, times []time.Time) {
+	gaps, measured := make([]state, g.Width), make([]bool, g.Width)
+	g.Each(times, func(i, x int) {
+		measured[x] = measured[x] || !math.IsNaN(c.values[i])
+		gaps[x] = c.gaps[i]
+		if measured[x] {
+			gaps[x] = state{}
 		}
-	}
-	eighths := func(value float64) int { return int(math.Ceil(value / top * float64(8*r.H-1))) }
-	if line := r.H - 1 - (eighths(c.scale.limit)-1)/8; c.scale.limit > 0 && r.H > 1 {
-		drawPiece(r.Sub(0, line, r.W, 1), piece{look: look{cell.Faint, '╌'}})
-	}
-	for x := range highest {
-		gaps[x] = state{}
-	}
-	drawLane(r.Sub(0, r.H-1, r.W, 1), gaps, &legend{})
-	for x, value := range highest {
-		r.Set(x, r.H-1, '_', cell.In(cell.Faint))
-		for y, left := r.H-1, eighths(value); left > 0; y, left = y-1, left-8 {
-			r.Set(x, y, '▁'+rune(min(left, 8)-1), cell.In(c.inkOf(value)))
-		}
-	}
+	})
+	drawLane(r, gaps, &legend{})
 }

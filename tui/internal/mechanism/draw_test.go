@@ -31,10 +31,10 @@ func TestAHistoryShowsAnAmountWithItsLimit(t *testing.T) {
 	})
 	p := New(queue).At(snapshots[:35])
 	canvas := canvasOf(p, p.Rows)
-	assert.Regexp(t, `^ queue _+▁*▂+▃+▄+▅+▆+▇+ 393 of 400\n`, textOf(canvas))
+	assert.Regexp(t, `^ queue +_+▁*▂+▃+▄+▅+▆+▇+ 393 of 400\n`, textOf(canvas))
 	assert.Equal(t, cell.Bad, styleOf(t, canvas, "393").FG)
 	assert.NotEqual(t, cell.Bad, styleOf(t, canvas, "▄").FG)
-	assert.Regexp(t, `^ +╌+[▁-▇]+\n.*█+\n queue .*█+ 393`, textOf(canvasOf(p, p.Tallest)), "it uses more room")
+	assert.Regexp(t, `^ queue ╌ limit 400 ╌+[▁-▇]+ 393 of 400\n.*░█+\n.*░█+\n`, textOf(canvasOf(p, p.Tallest)), "it uses more room")
 	assert.Regexp(t, `▇+✗+ web down\n|▇+✗ ?web down`, textOf(canvasOf(New(queue).At(snapshots), p.Rows)))
 }
 
@@ -45,9 +45,9 @@ func TestCurvesWithTheSameUnitShareTheirScale(t *testing.T) {
 		s.Nodes = []telemetry.Node{node("a", "keys", float64(100*(1-second/15))), node("b", "keys", 5),
 			node("c", "keys", 5)}
 	}))
-	assert.Regexp(t, `a ▇+_+ 0, peak 100$`, lines[0])
-	assert.Regexp(t, `b ▁+ 5$`, lines[1])
-	assert.Regexp(t, `c ▇+ 5 jobs$`, lines[2])
+	assert.Regexp(t, `a +▇+_+ 0, peak 100$`, lines[0])
+	assert.Regexp(t, `b +▁+ 5$`, lines[1])
+	assert.Regexp(t, `c +▇+ 5 jobs$`, lines[2])
 }
 
 func stepsOf(run string, states ...string) (all []telemetry.Series) {
@@ -66,8 +66,8 @@ func TestAFinishedRunStaysBesideTheNextOne(t *testing.T) {
 	})
 	lines := drawn(steps, snapshots[:11])
 	assert.Regexp(t, `run-9: finished ✓ +run-10: 2 of 3 done`, lines[0])
-	assert.Regexp(t, `maps (▄+ +){4}▒ due ▒+ █+$`, lines[1], "the last step has just changed")
-	assert.Regexp(t, `▒ due ▒+ ▄+$`, drawn(steps, snapshots)[1], "it keeps its place, and calms down")
+	assert.Regexp(t, `maps (━+ +){4}▒ due ▒+ ▄+$`, lines[1], "the last step has just changed")
+	assert.Regexp(t, `▒ due ▒+ ━+$`, drawn(steps, snapshots)[1], "it keeps its place, and calms down")
 }
 
 func TestCellsCountThingsWithoutKeys(t *testing.T) {
@@ -77,7 +77,7 @@ func TestCellsCountThingsWithoutKeys(t *testing.T) {
 		}))
 	}
 	lines := counted(5)
-	assert.Equal(t, []int{5, 2}, []int{strings.Count(lines[0], "▄▄▄"), strings.Count(lines[1], "▄▄▄")})
+	assert.Equal(t, []int{5, 2}, []int{strings.Count(lines[0], "━━━"), strings.Count(lines[1], "━━━")})
 	lines = counted(500)
 	assert.Regexp(t, ` 500$`, lines[0])
 	assert.Contains(t, lines[2], "several items per cell")

@@ -1,24 +1,14 @@
 package mechanism
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/series"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
-	"github.com/ddsctl/ddsctl/lib/numfmt"
-	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-)
-
-const (
-	// shortestSpan is the time that lanes cover while there is less to show.
-	shortestSpan = 15 * time.Second
-	// longestGap is how long a Snapshot remains valid. If the next one comes later, the time between is unmeasured.
-	longestGap = 3 * time.Second
+	"github.com/ddsctl/ddsctl/tui/internal/timeline"
 )
 
 // state is what a lane shows for a while.
@@ -38,8 +28,7 @@ const (
 func usual(label string, l look) state { return state{label, l, rankUsual + l.severity()} }
 
 // lanes draws the state of each row over time.
-func (v *View) lanes(past history) Picture {
-	past, axis := v.period(past)
+func (v *View) lanes(past history) timed {
 	names := past.rows()
 	lanes, conflict := make([]lane, len(names)), false
 	holders, sources := map[string]bool{}, map[string]string{}
@@ -52,13 +41,16 @@ func (v *View) lanes(past history) Picture {
 			conflict = conflict || s.rank == rankConflict
 		}
 	}
-	p := Picture{Rows: v.height(len(names)), body: func(r cell.Region) []remark {
-		return drawLanes(r, lanes, past, axis)
-	}}
+
+	var remarks []remark
 	if conflict {
-		p.remarks = []remark{swatch(toneLooks["bad"], "more than one "+v.Exclusive+" at once")}
+		remarks = []remark{swatch(toneLooks["bad"], "more than one "+v.Exclusive+" at once")}
 	}
-	return p
+	times := past.times()
+	draw := func(r cell.Region, g timeline.Grid) []remark {
+		return append(drawLanes(r, g, lanes, times), remarks...)
+	}
+	return timed{names: names, tallest: 1, draw: draw}
 }
 
 // lane has a state for each table.
@@ -74,35 +66,42 @@ func (l lane) severity() (highest int) {
 	return highest
 }
 
-func drawLanes(r cell.Region, lanes []lane, past history, axis timeAxis) []remark {
-	lanes, remarks := fitRows(lanes, max(r.H-1, 1), lane.severity)
-	left, right, key := 0, 0, &legend{}
-	for _, l := range lanes {
-		left = max(left, nameWidth([]string{l.name}, r.W))
-		for _, s := range l.states {
-			if s.look.fill != '·' || s == l.states[len(past)-1] {
-				right = max(right, min(cell.Width(s.label), r.W/4)+1)
-			}
-		}
-	}
-	axis.width = max(r.W-left-right, 1)
+func drawLanes(r cell.Region, g timeline.Grid, lanes []lane, times []time.Time) []remark {
+	lanes, remarks := fitRows(lanes, max(r.H, 1), lane.severity)
+	key := &legend{}
 	for y, l := range lanes {
-		drawName(r, y, left, l.name, cell.Title)
-		columns := make([]state, axis.width)
-		for i, s := range l.states {
-			for x, end := axis.columns(past, i); x < end; x++ {
-				if s.rank >= columns[x].rank {
-					columns[x] = s
-				}
+		row, columns := r.Sub(0, y, r.W, 1), make([]state, g.Width)
+		g.Each(times, func(i, x int) {
+			if l.states[i].rank >= columns[x].rank {
+				columns[x] = l.states[i]
 			}
+		})
+		g.Name(row, l.name)
+		drawLane(g.Field(row), columns, key)
+
+		now, value := l.states[len(times)-1], g.Value(row)
+		style := cell.In(now.look.textInk())
+		if now.look.severity() > 0 {
+			style = style.With(cell.Bold)
 		}
-		drawLane(r.Sub(left, y, axis.width, 1), columns, key)
-		now := l.states[len(past)-1]
-		r.Text(left+axis.width+1, y, now.label, cell.In(now.look.ink).With(cell.Bold), right-1)
+		value.Text(0, 0, now.label, style, value.W)
 		key.note(now.look, now.label, now.label)
 	}
-	axis.draw(r.Sub(left, len(lanes), r.W-left, 1), past)
 	return append(remarks, key.remarks()...)
+}
+
+// laneLook returns the look of a part in a lane. Only the exclusive state stands out among the good ones.
+func (v *View) laneLook(part string) look {
+	switch l := v.palette.looks[part]; {
+	case l == idle:
+		return look{cell.Faint, '─'}
+	case l == toneLooks["good"] && part == v.Exclusive:
+		return look{cell.Role, '━'}
+	case l == toneLooks["good"]:
+		return look{timeline.Quiet, '━'}
+	default:
+		return l.thin()
+	}
 }
 
 // statesOf returns the state of each lane: the largest part of the first series that has any. holders has the lanes
@@ -130,10 +129,7 @@ func (v *View) statesOf(t *table, names []string, holders map[string]bool, sourc
 			states[i] = usual("paused "+v.Exclusive, look{cell.Warn, '‖'})
 			exclusive = append(exclusive, i)
 		case best.value > 0:
-			states[i] = usual(best.part, v.palette.looks[best.part])
-			if states[i].look == idle {
-				states[i].look.fill = '─'
-			}
+			states[i] = usual(best.part, v.laneLook(best.part))
 			if best.part == v.Exclusive {
 				exclusive = append(exclusive, i)
 			}
@@ -185,79 +181,5 @@ func drawLane(r cell.Region, columns []state, key *legend) {
 			}
 		}
 		x += width
-	}
-}
-
-// timeAxis maps a period to columns.
-type timeAxis struct {
-	start time.Time
-	span  time.Duration
-	width int
-}
-
-func (a timeAxis) column(t time.Time) int {
-	return min(max(int(float64(a.width)*float64(t.Sub(a.start))/float64(max(a.span, 1))), 0), a.width-1)
-}
-
-// columns returns the first column of a table, and the one after its last.
-func (a timeAxis) columns(past history, i int) (first, end int) {
-	first = a.column(past[i].time)
-	if i+1 == len(past) {
-		return first, first + 1
-	}
-	length := min(past[i+1].time.Sub(past[i].time), longestGap)
-	return first, max(a.column(past[i].time.Add(length)), first+1)
-}
-
-// period returns the tables that a view over time covers, and its axis, which has no width yet.
-func (v *View) period(past history) (history, timeAxis) {
-	window, end := cmp.Or(v.Window.Std(), memory), past.now().time
-	if v.before.IsZero() {
-		past = past.last(window)
-	} else {
-		window = end.Sub(past[0].time)
-	}
-	span := min(max(end.Sub(past[0].time), shortestSpan), window)
-	return past, timeAxis{start: end.Add(-span), span: span}
-}
-
-// needsHealing is false for a restart. It ends by itself when the process runs, often before the trouble begins.
-func needsHealing(f telemetry.Fault) bool { return !fault.TraitsOf(f.Kind).Instant }
-
-// draw labels the axis with its ends, and with the beginning and the end of each fault.
-func (a timeAxis) draw(r cell.Region, past history) {
-	type event struct {
-		x    int
-		text string
-		ink  cell.Ink
-	}
-	events := []event{{0, numfmt.Duration(a.span.Round(time.Second)) + " ago", cell.Dim}}
-	for i, t := range past[1:] {
-		for _, f := range t.faults {
-			if !slices.ContainsFunc(past[i].faults, func(g telemetry.Fault) bool { return g.ID == f.ID }) {
-				events = append(events, event{a.column(t.time), cell.Sanitize("↑" + f.Kind + " " + f.Target), cell.Bad})
-			}
-		}
-		if len(t.faults) == 0 && slices.ContainsFunc(past[i].faults, needsHealing) {
-			events = append(events, event{a.column(t.time), "↑healed", cell.Good})
-		}
-	}
-	if last := events[len(events)-1]; last.x+cell.Width(last.text) <= a.width {
-		r.Text(a.width+1, 0, "now", cell.In(cell.Dim), r.W-a.width-1)
-	}
-	for i, e := range events {
-		room := r.W - e.x
-		if i+1 < len(events) {
-			room = events[i+1].x - e.x - 1
-		}
-		kind, _, _ := strings.Cut(e.text, " ")
-		switch {
-		case cell.Width(e.text) <= room:
-			r.Text(e.x, 0, e.text+" ", cell.In(e.ink), room+1)
-		case i > 0 && cell.Width(kind) <= room:
-			r.Text(e.x, 0, kind+" ", cell.In(e.ink), room+1)
-		case i > 0:
-			r.Set(e.x, 0, '↑', cell.In(e.ink))
-		}
 	}
 }

@@ -22,7 +22,7 @@ type legend struct {
 }
 
 // swatch returns the entry of a legend.
-func swatch(l look, text string) remark { return remark{string(l.fill) + " " + text, l.ink} }
+func swatch(l look, text string) remark { return remark{string(l.fill) + " " + text, l.textInk()} }
 
 func (k *legend) add(entry remark) {
 	if !slices.Contains(k.entries, entry) {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/tui/internal/timeline"
 )
 
 const (
@@ -75,7 +76,7 @@ func (v *View) level(name string, r, earlier *row) line {
 		// A condition that holds for one thing has no amount worth showing.
 		if label := a.part; a.part != "" {
 			if !v.isCondition(a) || a.value != 1 {
-				label += " " + brief(a.value, v.Unit)
+				label += " " + timeline.Brief(a.value, v.Unit)
 			}
 			p.labels = []string{label, a.part, shortName(a.part)}
 		}
@@ -102,5 +103,5 @@ func (v *View) trend(earlier *row, total float64) string {
 	if total < earlier.total() {
 		arrow = "↓"
 	}
-	return " " + arrow + " from " + brief(earlier.total(), v.Unit)
+	return " " + arrow + " from " + timeline.Brief(earlier.total(), v.Unit)
 }

@@ -32,11 +32,15 @@ func (l line) severity() (highest int) {
 	return highest
 }
 
-// earlier returns the line as one of the past, which is thinner.
+// earlier returns the line as one of the past, which is thinner. Its trouble is over, so it has no strong colour.
 func (l line) earlier(when string) line {
 	l.past, l.result = true, remark{when, cell.Dim}
 	for i := range l.pieces {
-		l.pieces[i].look.fill = []rune("━═")[i%2]
+		was := &l.pieces[i].look
+		if was.severity() > 0 {
+			was.ink = cell.Dim
+		}
+		was.fill = []rune("─╌")[i%2]
 	}
 	return l
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/series"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/tui/internal/timeline"
 )
 
 // look is the appearance of a part. Its fill distinguishes it from its neighbours without colours.
@@ -30,13 +31,35 @@ func (l look) style() cell.Style {
 	return cell.In(l.ink)
 }
 
+// thin returns a line in place of a block, unless the look means trouble.
+func (l look) thin() look {
+	switch {
+	case l == idle:
+		l.fill = '─'
+	case !l.solid() || l.severity() > 0:
+	case l.fill == namedFill:
+		l.fill = thinNamedFill
+	default:
+		l.fill = '━'
+	}
+	return l
+}
+
+// textInk returns the colour for the name of a part. Those of quiet lines are too dark for words.
+func (l look) textInk() cell.Ink {
+	if l.ink == cell.Faint || l.ink == timeline.Quiet {
+		return cell.Dim
+	}
+	return l.ink
+}
+
 // severe is the severity of a failure. That of a warning is 1.
 const severe = 2
 
 // severity is 0 for a part that is only named after the colour of warnings or failures.
 func (l look) severity() int {
 	switch {
-	case l.fill == namedFill:
+	case l.fill == namedFill || l.fill == thinNamedFill:
 		return 0
 	case l.ink == cell.Bad:
 		return severe
@@ -47,8 +70,9 @@ func (l look) severity() int {
 }
 
 const (
-	namedFill = '▓'
-	deepBlue  = cell.Heat0 + 3
+	namedFill     = '▓'
+	thinNamedFill = '═'
+	deepBlue      = cell.Heat0 + 3
 )
 
 var (

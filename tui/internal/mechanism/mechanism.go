@@ -35,10 +35,12 @@ type View struct {
 	surveyed time.Time // the last Snapshot whose parts and rows are known
 	newest   *table    // its table
 	mostRows int
+	reserve  reserve
 	outages  outages
 
 	tables     map[int64]*table // by the time of their Snapshot
 	picture    Picture
+	block      cachedBlock
 	drawn      time.Time     // the moment of picture
 	before     time.Time     // what picture compares with if it is held at the moment of a step, or zero
 	from       time.Time     // where picture begins at the earliest, or zero
@@ -93,14 +95,19 @@ func (v *View) pictureOf(snapshots []telemetry.Snapshot, from, before time.Time)
 	if !now.Time.Equal(v.drawn) || !before.Equal(v.before) || !from.Equal(v.from) {
 		v.from, v.before = from, before
 		recent := since(snapshots, v.reach(now.Time))
-		past := v.read(recent)
-		v.survey(snapshots)
-		past.now().outages = v.outages.at(past.now())
-		v.picture, v.drawn = v.compose(recent, past), now.Time
+		v.picture, v.drawn = v.compose(recent, v.historyOf(snapshots, recent)), now.Time
 		v.picture.Title, v.picture.Tallest = cell.Sanitize(v.Title), max(v.picture.Tallest, v.picture.Rows)
 		v.picture.remarks = append(v.picture.remarks, v.commonRemarks(now)...)
 	}
 	return v.picture
+}
+
+// historyOf returns the tables of the recent ones among some Snapshots.
+func (v *View) historyOf(snapshots, recent []telemetry.Snapshot) history {
+	past := v.read(recent)
+	v.survey(snapshots)
+	past.now().outages = v.outages.at(past.now())
+	return past
 }
 
 // Needs returns the most rows that the view has needed so far. A screen that reserves them holds still.
@@ -121,6 +128,7 @@ func (v *View) survey(snapshots []telemetry.Snapshot) {
 			v.palette.see(a.part, s.Time)
 		}
 		v.outages.see(t)
+		v.reserve.see(t, v.Draw == drawHistory)
 		v.surveyed, v.mostRows, v.newest = s.Time, max(v.mostRows, len(t.rows)), t
 	}
 }
@@ -132,7 +140,7 @@ func (v *View) height(rows int) int {
 		return waterfallRows
 	case v.Widget == format.WidgetShares: // each row can have an earlier one
 		return 2*rows + 1
-	case v.overTime() || v.hasRuns(): // and the axis, or the names of the runs
+	case v.OverTime() || v.hasRuns(): // and the axis, or the names of the runs
 		return rows + 2
 	}
 	return min(rows, maxLevels) + 1
@@ -144,7 +152,8 @@ const (
 	drawHistory = "history"
 )
 
-func (v *View) overTime() bool { return v.Widget == format.WidgetLanes || v.Draw == drawHistory }
+// OverTime reports whether the view has a time axis.
+func (v *View) OverTime() bool { return v.Widget == format.WidgetLanes || v.Draw == drawHistory }
 
 func (v *View) compose(recent []telemetry.Snapshot, past history) Picture {
 	switch {
@@ -152,12 +161,10 @@ func (v *View) compose(recent []telemetry.Snapshot, past history) Picture {
 		return v.saying(v.mistake.Error())
 	case v.Widget == format.WidgetWaterfall && v.Request != nil:
 		return v.waterfall(recent)
-	case !slices.ContainsFunc(past, func(t *table) bool { return len(t.rows) > 0 }):
+	case !past.hasRows():
 		return v.saying("no data")
-	case v.Widget == format.WidgetLanes:
-		return v.lanes(past)
-	case v.Draw == drawHistory:
-		return v.curves(past)
+	case v.OverTime():
+		return v.alone(past)
 	}
 	measured, why := past.lastMeasured()
 	p := v.present(measured)

@@ -60,12 +60,12 @@ func TestSharesShowTheEarlierDivisionOnlyAfterAChange(t *testing.T) {
 		}
 	})
 	steady := drawn(shares, snapshots[:19])
-	assert.Regexp(t, `a 75 % █+▓ b 25 %`, steady[0])
+	assert.Regexp(t, `a 75 % ━+═ b 25 %`, steady[0])
 	assert.NotContains(t, strings.Join(steady, ""), "ago")
 
 	changed := drawn(shares, snapshots)
 	assert.Regexp(t, `a 7\d %.*b 2\d %.* ago`, changed[0])
-	assert.Regexp(t, `a 7\d % █+· ✗ b down ·+`, changed[1], "what b has stored is missing")
+	assert.Regexp(t, `a 7\d % ━+· ✗ b down ·+`, changed[1], "what b has stored is missing")
 	assert.Contains(t, changed[2], "b: ✗ down")
 }
 
@@ -121,8 +121,8 @@ func TestLanesShowTwoOwnersOnlyIfTheyOverlap(t *testing.T) {
 	}
 	assert.NotContains(t, strings.Join(handOver(0), ""), "▚")
 	lines := handOver(1)
-	assert.Regexp(t, `a █ owner █+▚+─+`, lines[0])
-	assert.Regexp(t, `b ─+▚+█ owner █+ owner`, lines[1])
+	assert.Regexp(t, `a ━ owner ━+▚+─+`, lines[0])
+	assert.Regexp(t, `b ─+▚+━ owner ━+ owner`, lines[1])
 	assert.Contains(t, lines[3], "more than one owner at once")
 }
 
@@ -131,14 +131,14 @@ func TestWhatWasNotMeasuredIsNotDrawn(t *testing.T) {
 		s.Nodes = []telemetry.Node{node("a", "keys", 1), node("b", "keys", 0), node("c", "keys", 0)}
 		if second >= 30 {
 			s.Nodes[1].Stats, s.Nodes[2] = nil, down("c")
-			s.Faults = []telemetry.Fault{{ID: "1", Kind: "kill", Target: "c"}}
+			s.Faults = []telemetry.Fault{{ID: "1", Kind: "kill", Target: "c", Start: start.Add(30 * time.Second)}}
 		}
 	})
 	lanes := drawn(owners, append(snapshots[:10:10], snapshots[20:]...))
-	assert.Regexp(t, `█ {10,}█`, lanes[0], "nobody has watched for ten seconds")
+	assert.Regexp(t, `━ {10,}━`, lanes[0], "nobody has watched for ten seconds")
 	assert.Regexp(t, `─·.*no data`, lanes[1])
 	assert.Regexp(t, `─✗.*down`, lanes[2])
-	assert.Contains(t, lanes[3], "↑kill c")
+	assert.Regexp(t, `^ +40 s ago .* kill c +now$`, lanes[3])
 
 	bars := drawn(levels, snapshots)
 	assert.Contains(t, bars[1], "no data")
@@ -155,7 +155,7 @@ func TestLevelsShareOneScaleAndSayWhereTheyWere(t *testing.T) {
 	assert.Regexp(t, `p-2 .* 500$`, lines[0])
 	assert.Regexp(t, `p-9 .* 1000 ↑ from 500`, lines[1])
 	assert.InDelta(t, strings.Count(lines[1], "█"), 2*strings.Count(lines[0], "█"), 1)
-	assert.Equal(t, 1, strings.Count(lines[2], "█"), "even one item is visible")
+	assert.Equal(t, 1, strings.Count(lines[2], "━"), "even one item is visible")
 }
 
 func exchange(from, to string, at, took int, trace string) telemetry.Exchange {
@@ -227,7 +227,7 @@ func TestAWideFanOutKeepsItsSlowestLeaf(t *testing.T) {
 		all = append(all, exchange("root", fmt.Sprint("leaf-", leaf), 1, map[bool]int{true: 480, false: 20}[leaf == 13],
 			""))
 	}
-	assert.Regexp(t, `(?s)leaf-13 +▇{40,}.*480ms.*16 others`, strings.Join(drawn(waterfall, requests(all...)), "\n"))
+	assert.Regexp(t, `(?s)leaf-13 +━{40,}.*480ms.*16 others`, strings.Join(drawn(waterfall, requests(all...)), "\n"))
 }
 
 func TestEveryWidgetFitsAnySizeAndPrintsNoControlCharacters(t *testing.T) {

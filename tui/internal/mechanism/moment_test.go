@@ -45,5 +45,5 @@ func TestAHeldPictureComparesWithTheTimeBeforeTheFault(t *testing.T) {
 	lanes := held(owners)
 	assert.Regexp(t, `^ a `, lanes[0])
 	assert.Regexp(t, `^▶b `, lanes[1])
-	assert.Regexp(t, `(1m ?23s|83s) ago`, lanes[2])
+	assert.Regexp(t, `85 s ago`, lanes[2])
 }

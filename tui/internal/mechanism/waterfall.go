@@ -160,14 +160,14 @@ func drawTracks(r cell.Region, root *call, span time.Duration) []remark {
 		r.Right(r.W, y, result.text, cell.In(result.ink), right)
 		for _, c := range t.calls {
 			for x := axis.column(c.Time); x <= axis.column(c.end()); x++ {
-				l := look{cell.First, '▇'}
+				l := look{cell.First, '━'}
 				switch {
 				case x > axis.column(root.end()):
 					l = toneLooks["warn"]
 				case c.Failed:
 					l = look{cell.Bad, '▇'}
 				case t.others > 0, c.cancelled:
-					l = idle
+					l = idle.thin()
 				}
 				r.Set(left+x, y, l.fill, l.style())
 			}
@@ -182,4 +182,15 @@ func drawTracks(r cell.Region, root *call, span time.Duration) []remark {
 		}
 	}
 	return remarks
+}
+
+// timeAxis maps the time of a request to columns.
+type timeAxis struct {
+	start time.Time
+	span  time.Duration
+	width int
+}
+
+func (a timeAxis) column(t time.Time) int {
+	return min(max(int(float64(a.width)*float64(t.Sub(a.start))/float64(max(a.span, 1))), 0), a.width-1)
 }

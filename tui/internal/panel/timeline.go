@@ -1,0 +1,120 @@
+package panel
+
+import (
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/internal/control"
+	"github.com/ddsctl/ddsctl/tui/internal/mechanism"
+	"github.com/ddsctl/ddsctl/tui/internal/page"
+	"github.com/ddsctl/ddsctl/tui/internal/timeline"
+)
+
+// Timeline is the lab's outcome, its latency, and its lanes and histories on one time axis, with a band for each fault.
+// While a design is on trial, it also has the curves of the experiment's control.
+type Timeline struct {
+	page.Env
+
+	// Views are the views with a time axis whose rows it shows, the most important one first.
+	Views []*mechanism.View
+	// Since is the time before which it shows nothing, or zero.
+	Since time.Time
+}
+
+// Rows returns the height below which the timeline is of no use, and the one at which it shows everything well. They do
+// not change when a fault begins or ends.
+func (t Timeline) Rows() (least, wanted int) {
+	return t.plan(func(v *mechanism.View) timeline.Block { return v.Outline(t.Lab.Feed.Shown()) }).Rows()
+}
+
+// Title returns the texts for a frame: the time that it covers, and the legend of the control's curves or "".
+func (t Timeline) Title() (title, aside string) {
+	axis := t.axis()
+	return "the last " + timeline.Seconds(axis.Span), t.controlCurves().Legend(axis)
+}
+
+// Draw draws the timeline without a frame.
+func (t Timeline) Draw(r cell.Region) {
+	r = r.Sub(1, 0, r.W-2, r.H)
+	if r.W < 1 || r.H < 1 {
+		return
+	}
+
+	f, since := t.Lab.Feed, t.since()
+	plan := t.plan(func(v *mechanism.View) timeline.Block { return v.Block(f.Shown(), since) })
+	sheet := timeline.Sheet{Axis: t.axis(), Faults: f.History.Faults, Control: t.controlCurves()}
+	sheet.Blocks = plan.Blocks(r.H)
+	sheet.Draw(r)
+}
+
+// plan returns the blocks. Like a view, a declared figure could give an answer away.
+func (t Timeline) plan(blockOf func(*mechanism.View) timeline.Block) (p timeline.Plan) {
+	f := t.Lab.Feed
+	users := timeline.Outcome{Snapshot: f.Snapshot, History: f.History, Tracker: f.Outcome}
+	if !t.Lab.ViewsWithheld() {
+		p.Outcome = users.Figures()
+		for _, v := range t.Views {
+			p.Views = append(p.Views, blockOf(v))
+		}
+	}
+
+	if t.hasTraffic() || len(p.Outcome)+len(p.Views) == 0 {
+		p.Outcome = append(p.Outcome, users.Requests())
+	}
+	if t.hasTraffic() {
+		p.Latency = users.Latency()
+	}
+	return p
+}
+
+// hasTraffic reports whether users have sent requests, or the lab's client has not reported yet.
+func (t Timeline) hasTraffic() bool {
+	f := t.Lab.Feed
+	for name := range f.History.Workloads {
+		if f.Outcome.Counts(name) {
+			return true
+		}
+	}
+	isClient := func(n telemetry.Node) bool { return n.Kind == "client" }
+	return f.Outcome.Requests().Unknown && slices.ContainsFunc(f.Snapshot.Nodes, isClient)
+}
+
+// since returns the time before which the timeline shows nothing. A recording lacks most of the time between its
+// trials, so each one starts a new timeline.
+func (t Timeline) since() time.Time {
+	if !t.Lab.Trials.Recorded() {
+		return t.Since
+	}
+	_, trial, found := t.Lab.Trials.OnDisplay()
+	start := trial.Began.Add(-control.TrialLeadIn)
+	if found && start.After(t.Since) && start.Before(t.Lab.Feed.Snapshot.Time) {
+		return start
+	}
+	return t.Since
+}
+
+func (t Timeline) axis() timeline.Axis {
+	times, now := t.Lab.Feed.History.Times, t.Lab.Feed.Snapshot.Time
+	first := now.Add(-timeline.LongestSpan)
+	if since := t.since(); since.After(first) {
+		first = since
+	}
+
+	at, _ := slices.BinarySearchFunc(times, first, time.Time.Compare)
+	first = now
+	if at < len(times) && times[at].Before(now) {
+		first = times[at]
+	}
+	return timeline.NewAxis(first, now, timeline.LongestSpan)
+}
+
+func (t Timeline) controlCurves() timeline.Control {
+	if t.Lab.ViewsWithheld() {
+		return timeline.Control{}
+	}
+	c := t.Lab.Trials.ControlCurves()
+	c.Coarse = !t.Screen.Look.Theme.Braille
+	return c
+}

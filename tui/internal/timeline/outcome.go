@@ -1,0 +1,235 @@
+package timeline
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/outcome"
+	"github.com/ddsctl/ddsctl/tui/history"
+	"github.com/ddsctl/ddsctl/tui/internal/timeplot"
+)
+
+// Outcome draws what the users of a lab get. The History and the Tracker end with the Snapshot on display.
+type Outcome struct {
+	Snapshot telemetry.Snapshot
+	History  *history.History
+	Tracker  *outcome.Tracker
+}
+
+// The names of the rows that every lab with traffic has.
+const requestsName, latencyName = "requests", "latency"
+
+// headroom keeps the usual ups and downs of a curve below the top of its scale.
+const headroom = 1.1
+
+func block(name string, tallest int, chart func(Grid) Chart) Block {
+	draw := func(r cell.Region, g Grid) func(cell.Region) {
+		c := chart(g)
+		c.Name = name
+		c.Draw(r, g)
+		return nil
+	}
+	return Block{Rows: 1, Tallest: tallest, NameWidth: cell.Width(name) + ScaleWidth, Draw: draw}
+}
+
+// intervals returns the number of Snapshots that a grid needs.
+func (o Outcome) intervals(g Grid) int {
+	first, _ := slices.BinarySearchFunc(o.History.Times, g.start().Add(-longestMean), time.Time.Compare)
+	return len(o.History.Times) - first
+}
+
+// Figures returns a block for each figure that the lab declares.
+func (o Outcome) Figures() (all []Block) {
+	for _, f := range o.Tracker.Figures() {
+		all = append(all, block(cell.Sanitize(f.Name), tallestChart-2, func(g Grid) Chart { return o.figure(g, f) }))
+	}
+	return all
+}
+
+func (o Outcome) figure(g Grid, f *outcome.Figure) Chart {
+	values := f.Last(o.intervals(g))
+	times, states := o.History.Times[len(o.History.Times)-len(values):], f.States(len(values))
+	ink := func(i int) cell.Ink {
+		if states[i] == outcome.Bad {
+			return cell.Bad
+		}
+		return Quiet
+	}
+	c := Chart{Times: times, Layers: []Layer{{values, ink}}, Control: g.Control.figures[f.Name],
+		Format: func(value float64) string { return Brief(value, f.Unit) }}
+	c.Limit, _ = f.Limit()
+
+	c.Top = max(g.Peak(Series{times, values}), g.ControlPeak(c.Control), c.Limit*headroom)
+	for _, value := range values[max(len(values)-1, 0):] {
+		if value > c.Top {
+			c.Top = value
+		}
+	}
+	if c.Top == 0 { // there are only spikes
+		c.Top = slices.Max(append(slices.DeleteFunc(slices.Clone(values), math.IsNaN), 0))
+	}
+	if c.Top > 0 {
+		c.Top = nice(c.Top, f.Unit)
+	}
+
+	now := Figure{Text: cell.Sanitize(f.Text())}
+	switch {
+	case f.State() == outcome.Bad:
+		now.Ink = cell.Bad
+	case f.Idle():
+		now = Figure{Text: "nothing to count", Ink: cell.Dim}
+	case f.State() == outcome.Unmeasured:
+		now.Ink = cell.Dim
+	}
+	c.Now = []Figure{now}
+	return c
+}
+
+// nice rounds the top of a scale up.
+func nice(top float64, unit string) float64 {
+	if unit == "%" && top <= 1 {
+		return min(timeplot.Nice(top), 1)
+	}
+	if top > 1 {
+		return math.Ceil(timeplot.Nice(top))
+	}
+	return timeplot.Nice(top)
+}
+
+// Requests returns the block with the requests of all users.
+func (o Outcome) Requests() Block { return block(requestsName, tallestChart, o.requests) }
+
+func (o Outcome) requests(g Grid) Chart {
+	u := smoothed(o.History.Users(o.intervals(g), o.Tracker.Counts))
+	c := Chart{Times: u.Times, Format: numfmt.Rate, Control: g.Control.unserved, Now: o.requestFigures(u),
+		Layers: []Layer{solid(u.Failed, cell.Bad), solid(u.Waiting, cell.Warn), solid(u.Served, Quiet)}}
+
+	control := g.ControlPeak(c.Control)
+	if top := max(g.Peak(Series{u.Times, sum(u.Failed, u.Waiting, u.Served)}), control); top > 0 {
+		c.Top = nice(top, "/s")
+	}
+	if control > 0 {
+		c.Now = append(c.Now, Figure{Text: string(g.Control.dots(5)) + " control: failed", Ink: cell.Dim})
+	}
+	return c
+}
+
+// requestFigures returns the current figures, with the bad news first.
+func (o Outcome) requestFigures(u history.Users) (all []Figure) {
+	r := o.Tracker.Requests()
+	if r.Failed > 0 {
+		all = append(all, Figure{Text: numfmt.Percent(r.Failed) + " fail", Ink: cell.Bad, Area: cell.Bad})
+		if r.State != outcome.Bad {
+			all[0].Ink = cell.Warn
+		}
+	}
+
+	open := 0
+	for _, t := range o.Snapshot.Traffic {
+		if o.Tracker.Counts(t.Workload) {
+			open += t.InFlight
+		}
+	}
+	isWaiting := len(u.Waiting) > 0 && u.Waiting[len(u.Waiting)-1] > 0
+	if open > 0 && (isWaiting || r.Rate == 0) {
+		text := numfmt.ExactCount(float64(open)) + " waiting"
+		all = append(all, Figure{Text: text, Ink: cell.Warn, Area: cell.Warn})
+	}
+
+	switch {
+	case r.Rate > 0 && r.Failed < 1:
+		return append(all, Figure{Text: numfmt.Rate(r.Rate*(1-r.Failed)) + " served", Area: Quiet})
+	case len(all) > 0:
+		return all
+	case r.Unknown:
+		return []Figure{{Text: outcome.NotMeasured, Ink: cell.Dim}}
+	}
+	return []Figure{{Text: "no traffic", Ink: cell.Dim}}
+}
+
+// Latency returns the block with the p99 of each interval.
+func (o Outcome) Latency() Block { return block(latencyName, tallestChart/2, o.latency) }
+
+func (o Outcome) latency(g Grid) Chart {
+	u := o.History.Users(o.intervals(g), o.Tracker.Counts)
+	slow, low := o.Tracker.Slow(len(u.Times)), lowest(u.P99)
+	ink := func(i int) cell.Ink {
+		// The verdict covers a longer period than one interval, so it can outlast the trouble.
+		at := i + len(slow) - len(u.Times)
+		if at >= 0 && slow[at] && (u.P99[i] > 2*low || !slices.Contains(slow, false)) {
+			return cell.Warn
+		}
+		return Quiet
+	}
+	c := Chart{Times: u.Times, Layers: []Layer{{u.P99, ink}}, Format: numfmt.Seconds, Control: g.Control.latency}
+
+	// A steady latency stays in the lower half, where it looks as harmless as it is.
+	c.Top = timeplot.Nice(max(g.Peak(Series{u.Times, u.P99}), g.ControlPeak(c.Control), 2*low))
+	if low == 0 && len(c.Control.Times) == 0 {
+		c.Top = 0
+	}
+
+	switch r := o.Tracker.Requests(); {
+	case r.P99 > 0 && len(slow) > 0 && slow[len(slow)-1]:
+		c.Now = []Figure{{Text: "p99 " + numfmt.Seconds(r.P99), Ink: cell.Warn, Aside: ", slow"}}
+	case r.P99 > 0:
+		c.Now = []Figure{{Text: "p99 " + numfmt.Seconds(r.P99)}}
+	case r.State != outcome.Unmeasured:
+		c.Now = []Figure{{Text: "none served", Ink: cell.Dim}}
+	default:
+		c.Now = []Figure{{Text: outcome.NotMeasured, Ink: cell.Dim}}
+	}
+	return c
+}
+
+// lowest returns a low value of a series that is no outlier, or 0 if none is known.
+func lowest(values []float64) float64 {
+	known := slices.DeleteFunc(slices.Clone(values), math.IsNaN)
+	if len(known) == 0 {
+		return 0
+	}
+	slices.Sort(known)
+	return known[len(known)/8]
+}
+
+func sum(series ...[]float64) []float64 {
+	total := make([]float64, len(series[0]))
+	for _, values := range series {
+		for i, v := range values {
+			total[i] += v
+		}
+	}
+	return total
+}
+
+// longestMean is the longest time over which the chart of requests averages.
+const longestMean = 3 * time.Second
+
+// smoothed averages the requests of each interval with those before it, until there are enough for a steady figure.
+func smoothed(u history.Users) history.Users {
+	const enough, shortest, jitter = 12, time.Second, 200 * time.Millisecond
+	totals, out := sum(u.Served, u.Failed, u.Waiting), u
+	out.Served, out.Failed, out.Waiting = slices.Clone(u.Served), slices.Clone(u.Failed), slices.Clone(u.Waiting)
+	for i := range u.Times {
+		count, total := 1.0, totals[i]
+		for j := i - 1; j >= 0 && !math.IsNaN(total+totals[j]); j-- {
+			covered := u.Times[i].Sub(u.Times[j]) + jitter
+			if covered > longestMean || (covered > shortest && total/count*covered.Seconds() >= enough) {
+				break
+			}
+			count++
+			total += totals[j]
+			out.Served[i] += u.Served[j]
+			out.Failed[i] += u.Failed[j]
+			out.Waiting[i] += u.Waiting[j]
+		}
+		out.Served[i] /= count
+		out.Failed[i] /= count
+		out.Waiting[i] /= count
+	}
+	return out
+}
