@@ -132,7 +132,7 @@ func TestAMomentAfterARecoveryNamesTheHealedFault(t *testing.T) {
 	press(m, "9")
 	m.update(stroke("enter"))
 	wait(m)
-	assert.Regexp(t, `(?s)↑kill redis-2 +↑healed.*The shard is back`, m.plain())
+	assert.Regexp(t, `(?s)kill redis-2 .* kill ended.*The shard is back`, m.plain())
 	assert.NotContains(t, m.plain(), "●")
 
 	press(m, "esc")

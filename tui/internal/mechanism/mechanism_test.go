@@ -154,7 +154,7 @@ func TestLevelsShareOneScaleAndSayWhereTheyWere(t *testing.T) {
 	}))
 	assert.Regexp(t, `p-2 .* 500$`, lines[0])
 	assert.Regexp(t, `p-9 .* 1000 ↑ from 500`, lines[1])
-	assert.InDelta(t, strings.Count(lines[1], "█"), 2*strings.Count(lines[0], "█"), 1)
+	assert.InDelta(t, strings.Count(lines[1], "━"), 2*strings.Count(lines[0], "━"), 1)
 	assert.Equal(t, 1, strings.Count(lines[2], "━"), "even one item is visible")
 }
 
