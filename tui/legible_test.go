@@ -72,7 +72,7 @@ func viewOf(m *Model, w, h int) view {
 	place, rows := m.screen.Moving().Place(), strings.Split(v.frame, "\n")
 	v.around = strings.Join(slices.Concat(rows[:place.Y], rows[place.Y+place.H:]), "\n")
 	for y := range place.H {
-		row := []rune(rows[place.Y+y])[place.X:][:place.W]
+		row := []rune(rows[place.Y+y] + strings.Repeat(" ", w))[place.X:][:place.W]
 		v.graph = append(v.graph, string(row))
 		for x := range row {
 			if _, inBox := m.lab.Graph.Hit(x, y); inBox {

@@ -98,6 +98,6 @@ func TestClicksGoToTheMenuAndNotToThePageBehindIt(t *testing.T) {
 	press(m, "f")
 	click(t, m, "5events")
 	require.NotContains(t, m.plain(), "faults for")
-	require.Equal(t, "topology", m.tabs.Name())
+	require.Equal(t, "overview", m.tabs.Name())
 	require.Equal(t, "redis-2", m.lab.Graph.Selected())
 }

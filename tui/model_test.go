@@ -244,7 +244,7 @@ func TestEscGoesBackOneThingAtATime(t *testing.T) {
 	press(m, "esc")
 	require.Empty(t, m.page().Status().Filter)
 	press(m, "3 esc")
-	require.Equal(t, "topology", m.tabs.Name())
+	require.Equal(t, "overview", m.tabs.Name())
 	require.NotEmpty(t, m.lab.Graph.Selected())
 	press(m, "esc")
 	require.Empty(t, m.lab.Graph.Selected())

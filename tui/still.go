@@ -46,6 +46,21 @@ func StillLab(ctx context.Context, o Options, subject Subject, width, height, sn
 	return canvas, err
 }
 
+// StillCard is like Still, but returns only the result card of the recorded step that ends with the Snapshots. The
+// picture is no higher than the card needs.
+func StillCard(ctx context.Context, o Options, width, maxHeight, snapshots int) (*cell.Canvas, error) {
+	canvas, _, err := still(ctx, o, width, maxHeight, snapshots, func(m *Model) *cell.Canvas {
+		if result := m.lab.Recorded.Result; result != nil {
+			return result.Canvas(width, maxHeight)
+		}
+		return nil
+	})
+	if err == nil && canvas == nil {
+		return nil, errors.New("the recording does not end with the result of a step")
+	}
+	return canvas, err
+}
+
 func isEmptyRow(c *cell.Canvas, y int) bool {
 	width, _ := c.Size()
 	for x := range width {

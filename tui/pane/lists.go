@@ -1,18 +1,12 @@
 package pane
 
 import (
-	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/series"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/scenarios/diagram"
-	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
-	"github.com/ddsctl/ddsctl/tui/topology"
 )
 
 // FilterEvents returns the events that contain the filter.
@@ -210,73 +204,4 @@ func Exercises(r cell.Region, exercises []Exercise, selected int, scroll *Scroll
 	}
 	columns[2].grow = true
 	table(r, columns, len(exercises), selected, scroll)
-}
-
-// troubles describes the nodes that need attention although no fault explains it.
-func troubles(d Data) [][]piece {
-	var bad, strained [][]piece
-	for _, n := range d.Snapshot.Nodes {
-		state, strain := topology.Of(n), d.Strains[n.Name]
-		restore := diagram.Restore(d.Snapshot.Project, d.Snapshot.Attached, n)
-		// Any fault counts, because a sidecar dies with its application.
-		mayBeFault := len(d.Snapshot.Faults) > 0 || d.Snapshot.Concealed || series.Pending(d.Snapshot, "wire")
-		if n.Health == telemetry.HealthDown && mayBeFault {
-			restore = ""
-		}
-
-		switch {
-		case restore != "" && d.Snapshot.Project != "":
-			bad = append(bad, []piece{loud(cell.Bad, "✗ "+n.Name+" "), say(cell.Bad, state.Word),
-				say(cell.Dim, ", restore it: "), say(cell.Plain, restore)})
-		case slices.ContainsFunc(d.Snapshot.Faults, func(f telemetry.Fault) bool { return diagram.Carries(n, f) }):
-		case state.Ink == cell.Bad:
-			bad = append(bad, []piece{loud(cell.Bad, string(state.Symbol)+" "+n.Name+" "), say(cell.Bad, state.Word)})
-		case strain.Cause:
-			bad = append(bad, []piece{loud(cell.Bad, "▲ "+n.Name+" "), say(cell.Bad, strain.Text)})
-		case strain.Word == string(symptom.Overload) && len(d.Snapshot.Faults) == 0: // nothing else explains the errors
-			strained = slices.Insert(strained, 0, []piece{say(cell.Warn, strain.Reason)})
-		case strain.Text != "":
-			strained = append(strained, []piece{loud(cell.Warn, n.Name+" "), say(cell.Warn, strain.Text)})
-		}
-	}
-	return append(bad, strained...)
-}
-
-// Faults draws the active faults in one line, and then other nodes that need attention. It tells how to restore
-// them if the Snapshot names its project.
-func Faults(r cell.Region, d Data) {
-	var all [][]piece
-	for _, f := range d.Snapshot.Faults {
-		all = append(all, FaultWords(f, d.Now))
-	}
-	all = append(all, troubles(d)...)
-	if s := d.Snapshot; series.Pending(s, "wire") {
-		all = append(all, []piece{say(cell.Dim, "faults are not known yet")})
-	} else if series.WireLost(s) && s.Project == "" {
-		all = append(all, []piece{say(cell.Dim, "links are not measured now")})
-	} else if series.WireLost(s) {
-		all = append(all, []piece{loud(cell.Warn, "the wire is down"), say(cell.Dim, ", restore it: "),
-			say(cell.Plain, diagram.RestoreWire(s.Project, s.Attached))})
-	}
-	if d.Snapshot.FiguresOnly {
-		all = append(all, []piece{say(cell.Faint, "on call: faults and marks are hidden")})
-	} else if d.Snapshot.Concealed {
-		all = append(all, []piece{say(cell.Faint, "on call: faults are hidden")})
-	}
-	if len(all) == 0 {
-		r.Text(1, 0, "no faults", cell.In(cell.Faint), r.W-2)
-		return
-	}
-	x := 1
-	for i, pieces := range all {
-		w := 0
-		for _, p := range pieces {
-			w += cell.Width(p.text)
-		}
-		if x+w > r.W-8 && i > 0 {
-			r.Text(x, 0, fmt.Sprintf("and %d more", len(all)-i), cell.In(cell.Dim), r.W-x)
-			return
-		}
-		x += words(r, x, 0, pieces...) + 3
-	}
 }

@@ -136,6 +136,11 @@ func FaultWords(f telemetry.Fault, now time.Time) []piece {
 	} else {
 		out = append(out, say(cell.Dim, " "+numfmt.Duration(max(now.Sub(f.Start), 0))+" ago"))
 	}
+	return append(out, faultRemarks(f, now)...)
+}
+
+// faultRemarks describes how a fault has fared, if that is not simply as intended.
+func faultRemarks(f telemetry.Fault, now time.Time) (out []piece) {
 	switch {
 	case f.Verified != "no":
 	case diagram.OnNodes(f): // it ends with its node, which it may have crashed

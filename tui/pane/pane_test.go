@@ -151,7 +151,7 @@ func TestPanelsStandAtEverySizeWithEverySnapshot(t *testing.T) {
 			pane.Nodes(r, d, d.Snapshot.Nodes, "lb", &scroll)
 			pane.Links(r, d, d.Snapshot.Links, 3, &scroll)
 			pane.Events(r, d.Snapshot.Events, &scroll)
-			pane.Faults(r, d)
+			pane.Notices(r, d, "")
 			pane.Exercises(r, []pane.Exercise{{ID: "a", Title: "b", State: "tried"}}, 0, &scroll)
 		})
 	})

@@ -3,7 +3,6 @@ package recording
 import (
 	"context"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -25,18 +24,10 @@ func (r Recording) DrawCard(
 		return nil, fmt.Errorf("the step %q has no result", step.Name)
 	}
 
-	// Only the dashboard can draw a view. Its replay shows the card between these rows.
-	const headerAndTabs, captionAndKeys = 2, 2
+	// Only the dashboard can draw a view.
 	step.From = time.Time{}
 	seen := period.Until(r.Snapshots, step.Found.At)
 	source := tui.Recording{Replay: record.Replay{Recorded: seen}, Steps: []moment.Played{step}}
 	options := tui.Options{Session: &tui.Session{Views: views, Replay: true, Source: source}}
-	screen, _, err := tui.Still(ctx, options, width, headerAndTabs+maxRows+captionAndKeys, len(seen))
-	if err != nil {
-		return nil, err
-	}
-
-	page := screen.Rows(headerAndTabs, headerAndTabs+maxRows)
-	text := strings.TrimRight(page.Encode(&cell.Palette{Plain: true}), "\n ")
-	return page.Rows(0, 1+strings.Count(text, "\n")), nil
+	return tui.StillCard(ctx, options, width, maxRows, len(seen))
 }

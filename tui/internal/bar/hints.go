@@ -21,6 +21,9 @@ func (b Bars) hints() []keymap.Hint {
 	if (f.Paused() || f.Session.Replay) && (f.HasFaults() || len(b.Lab.Recorded.Steps) > 0) {
 		moves = append(moves, keymap.FaultBefore.As("fault"))
 	}
+	if !f.Paused() {
+		moves = append(moves, keymap.SlowDown.As("speed"))
+	}
 	switch {
 	case b.Lab.Trials.Recorded():
 		return slices.Concat(hints, []keymap.Hint{keymap.Freeze.As("pause or play")}, moves)

@@ -3,6 +3,7 @@
 package command
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -80,10 +81,20 @@ func (c *Commands) timeKeys() []keymap.Binding {
 	}
 
 	return slices.Concat(
-		[]keymap.Binding{keymap.Run(keymap.Freeze, f.Toggle)},
+		[]keymap.Binding{
+			keymap.Run(keymap.Freeze, f.Toggle),
+			keymap.Run(keymap.SlowDown, func() tea.Cmd { return c.changeSpeed(0.5) }).If(f.Recorded()),
+			keymap.Run(keymap.SpeedUp, func() tea.Cmd { return c.changeSpeed(2) }).If(f.Recorded()),
+		},
 		keymap.Both(keymap.StepOn, keymap.StepBack, f.Step),
 		keymap.Both(keymap.Later, keymap.Earlier, func(by int) { f.Jump(by, jump) }),
 		keymap.Both(keymap.FaultAfter, keymap.FaultBefore, seekFault))
+}
+
+func (c *Commands) changeSpeed(factor float64) tea.Cmd {
+	speed, cmd := c.Lab.Feed.ChangeSpeed(factor)
+	c.Screen.Note = fmt.Sprintf("the recording plays at %g× speed", speed)
+	return cmd
 }
 
 // onNode binds a key to an action on the marked node. Without one, the key explains how to mark it.

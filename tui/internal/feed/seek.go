@@ -1,6 +1,7 @@
 package feed
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -48,6 +49,21 @@ func (f *Feed) Toggle() tea.Cmd {
 	f.watch.stop()
 	t.paused, f.ended, f.watch = false, false, startWatch(f.ctx, f.Session, rest)
 	return f.watch.next()
+}
+
+// The speeds between which keys change that of a recording. A flag can set any other.
+const slowest, fastest = 0.125, 8
+
+// ChangeSpeed multiplies the speed of a recording, and returns the new one.
+func (f *Feed) ChangeSpeed(factor float64) (speed float64, cmd tea.Cmd) {
+	replay := f.timeline.replay
+	replay.Speed = min(max(cmp.Or(replay.Speed, fastest)*factor, slowest), fastest) // 0 is faster than any
+	if f.Paused() || f.Ended() {
+		return replay.Speed, nil
+	}
+
+	f.Pause()
+	return replay.Speed, f.Toggle()
 }
 
 // PlayFrom plays a recording from its first Snapshot after a time.

@@ -98,6 +98,8 @@ var (
 	Later       = Define("w", "w", "", Lab)
 	FaultBefore = Define("{", "{ }", "previous, next start or end of a fault", Lab)
 	FaultAfter  = Define("}", "}", "", Lab)
+	SlowDown    = Define("< ,", "< >", "play more slowly, faster", Replay)
+	SpeedUp     = Define("> .", ">", "", Replay)
 )
 
 // General keys.
@@ -141,7 +143,7 @@ func listed() []Group {
 		{"view", []*Key{Up, Enter, PageUp, Home, Next, NextHit, Sort, Table, View, ZoomIn, ZoomFit, Fold, PanUp, Forget,
 			Lesson}},
 		{"requests", []*Key{Requests, Sequence, Failed}},
-		{"time", []*Key{Freeze, StepBack, Earlier, FaultBefore}},
+		{"time", []*Key{Freeze, StepBack, Earlier, FaultBefore, SlowDown}},
 		{"general", []*Key{Filter, Back, Pages, PreviousPage, Copy, Mouse, Picture, Vector, Film, Labs, Help, Suspend,
 			Quit}},
 	}

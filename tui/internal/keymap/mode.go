@@ -20,6 +20,8 @@ const (
 	Source
 	// Catalogue needs the freedom to choose another lab.
 	Catalogue
+	// Replay needs a recording.
+	Replay
 	// Lab needs any lab on display, also a recorded one.
 	Lab
 )
@@ -29,7 +31,7 @@ type Mode map[Need]string
 
 // Refusal returns why a key with some needs does not apply, or "" if it does.
 func (m Mode) Refusal(needs Need) string {
-	for _, need := range []Need{Lab, Live, Commands, Logged, Design, Source, Catalogue} {
+	for _, need := range []Need{Lab, Live, Commands, Logged, Design, Source, Catalogue, Replay} {
 		if needs&need != 0 && m[need] != "" {
 			return m[need]
 		}

@@ -3,12 +3,14 @@
 package lab
 
 import (
+	"cmp"
 	"context"
 	"reflect"
 	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	drawn "github.com/ddsctl/ddsctl/scenarios/diagram"
 	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
@@ -108,6 +110,9 @@ func (l *Lab) Close() Left {
 
 // Project returns the name of the running lab.
 func (l *Lab) Project() string { return l.Feed.Session.Project }
+
+// About returns one sentence about what the lab does, or "".
+func (l *Lab) About() string { return cell.Sanitize(cmp.Or(l.Design.About, l.Feed.Session.About)) }
 
 // Watched implements lesson.Stage.
 func (l *Lab) Watched() *feed.Feed { return l.Feed }

@@ -29,6 +29,9 @@ func (l *Lab) Mode() keymap.Mode {
 	case f.Ended():
 		refuse("the lab has stopped", keymap.Live)
 	}
+	if !l.Feed.Recorded() {
+		refuse("this is no recording", keymap.Replay)
+	}
 	if l.Feed.Session.Logs == nil && !l.Absent {
 		refuse("a recording has no logs", keymap.Logged)
 	}

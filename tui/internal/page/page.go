@@ -121,7 +121,7 @@ type Navigator interface {
 
 // The names of the pages that others lead to.
 const (
-	Overview  = "topology"
+	Overview  = "overview"
 	Logs      = "logs"
 	Exercises = "exercises"
 	Learn     = "learn"

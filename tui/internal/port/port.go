@@ -76,8 +76,9 @@ type Session struct {
 	Logs    Logs
 	Study   Study
 	Lesson  Lesson // nil if the lab has no guide
-	// Code is that of a replay. A running lab has its code in its Controls.
-	Code trylist.Code
+	// About and Code are those of a replay. A running lab has them in its Controls.
+	About string
+	Code  trylist.Code
 	// Past contains what an earlier dashboard has seen of the lab, oldest first.
 	Past []telemetry.Snapshot
 	// HasShell reports whether a container has a shell. It is nil if that cannot be found out.

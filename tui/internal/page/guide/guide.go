@@ -52,7 +52,7 @@ func (p *guide) Marked() page.Mark {
 
 func (p *guide) Draw(r cell.Region) {
 	if p.Screen.Wide() {
-		p.beside.DrawBeside(r.Sub(screen.TextWidth, 0, r.W-screen.TextWidth, r.H))
+		p.beside.Arrange(r.Sub(screen.TextWidth, 0, r.W-screen.TextWidth, r.H), panel.Own{})
 		r = r.Sub(0, 0, screen.TextWidth, r.H)
 	}
 

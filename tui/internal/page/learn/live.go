@@ -2,13 +2,11 @@ package learn
 
 import (
 	"slices"
-	"time"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/lesson"
-	"github.com/ddsctl/ddsctl/tui/internal/mechanism"
 	"github.com/ddsctl/ddsctl/tui/internal/panel"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
@@ -37,23 +35,6 @@ func (p *learn) data() pane.Data {
 	d := p.Lab.Data()
 	d.Snapshot.Project = ""
 	return d
-}
-
-// stepPicture returns the view that a lesson's step names, or else the lab's first one.
-func (p *learn) stepPicture(l *lesson.Lesson) (picture mechanism.Picture, named, ok bool) {
-	if l == nil {
-		return picture, false, false
-	}
-	begun := p.step().Begun
-	if begun.After(p.Lab.Feed.Snapshot.Time) {
-		begun = time.Time{}
-	}
-
-	i := p.Lab.Views.Index(l.Subject.View)
-	if pictures := p.Lab.Pictures(max(i, 0), 1, begun); len(pictures) > 0 {
-		return pictures[0], i >= 0, true
-	}
-	return picture, false, false
 }
 
 // isStarting reports whether a lesson is busy with something that drawProgress can show.
@@ -86,49 +67,44 @@ func mayCover(l *lesson.Lesson) bool {
 	return l != nil && l.Prompt != "" && l.Workbench == nil && !l.OnCall
 }
 
-// drawLiveBeside draws the topology, the view and a chart in a column.
+// drawLiveBeside draws the topology, the figures and the chart of a prediction in a column.
 func (p *learn) drawLiveBeside(r cell.Region, l *lesson.Lesson) {
 	if p.Lab.Absent {
 		drawProgress(r, l)
 		return
 	}
 
-	picture, _, viewed := p.stepPicture(l)
 	viewRows := min(p.Lab.ViewRows(), r.H/3)
-	upper := (r.H - viewRows) * 3 / 5
+	upper := (r.H - viewRows) / 2
 	p.drawLab(r.Sub(0, 0, r.W, upper))
-	if viewed {
-		panel.DrawView(r.Sub(0, upper, r.W, viewRows), picture)
-	}
 
-	lower := r.Sub(0, upper+viewRows, r.W, r.H-upper-viewRows)
-	if l != nil && l.Measured.Begun {
-		p.drawMeasurement(lower, &l.Measured)
+	lower := r.Sub(0, upper, r.W, r.H-upper)
+	if l == nil || !l.Measured.Begun {
+		p.figures(l).draw(lower)
 		return
 	}
-	if p.step().Subject.Measurable {
-		return
-	}
-	title, _ := panel.TrafficTitle(p.Lab, "")
-	styled.Rule(lower, title, "", cell.Dim)
-	pane.Traffic(lower.Sub(0, 1, lower.W, lower.H-1), p.data(), p.Lab.Workload.Name)
+	p.figures(l).drawView(lower.Sub(0, 0, r.W, viewRows))
+	p.drawMeasurement(lower.Sub(0, viewRows, r.W, lower.H-viewRows), &l.Measured)
 }
 
-// lessonLabRows returns the rows for the topology and the faults above a lesson, or 0 if the whole topology does not
+// lessonLabRows returns the rows for the topology and its notices above a lesson, or 0 if the whole topology does not
 // fit. They are the same for all steps, whatever view they show, so that no box moves.
 func (p *learn) lessonLabRows(r cell.Region) int {
 	reserve := p.Lab.ViewRows()
 	if reserve == 0 {
 		return 0
 	}
+	if p.Screen.Height >= screen.TabsHeight {
+		reserve += outcomeRows
+	}
 	if r.W >= minChartBeside {
 		reserve = max(reserve, minChartHeight)
 	}
 
-	const faults = 1
+	const notices = 1
 	most := r.H * 2 / 5
-	for rows := min(max(r.H/2-reserve, minGraphRows+faults), most); rows <= most; rows++ {
-		if p.whole.Fits(r.W, rows-faults) {
+	for rows := min(max(r.H/2-reserve, minGraphRows+notices), most); rows <= most; rows++ {
+		if p.whole.Fits(r.W, rows-notices) {
 			return rows
 		}
 	}
@@ -139,7 +115,8 @@ func (p *learn) lessonLabRows(r cell.Region) int {
 // a function that draws them. What the step points to comes first.
 func (p *learn) liveAbove(r cell.Region, l *lesson.Lesson) (height int, draw func()) {
 	live := r.Sub(0, 0, r.W, r.H*2/5)
-	picture, named, viewed := p.stepPicture(l)
+	shown := p.figures(l)
+	named, viewed := shown.named, shown.any()
 	charted := l != nil && l.Measured.Begun
 	most := live.H
 	if named || p.Screen.Height >= screen.TabsHeight { // the text can give up some rows
@@ -149,7 +126,7 @@ func (p *learn) liveAbove(r cell.Region, l *lesson.Lesson) (height int, draw fun
 	if named {
 		borrowed = borrowedRows
 	}
-	labRows, viewRows := p.lessonLabRows(r), min(picture.Rows+1, r.H/2-1)
+	labRows, viewRows := p.lessonLabRows(r), min(shown.rows(), r.H/2-1)
 	if charted && r.W >= minChartBeside {
 		viewRows = max(viewRows, minChartHeight)
 	}
@@ -159,11 +136,13 @@ func (p *learn) liveAbove(r cell.Region, l *lesson.Lesson) (height int, draw fun
 		switch {
 		case charted && r.W >= minChartBeside:
 			p.drawMeasurement(r.Sub(left, 0, r.W-left, r.H), &l.Measured)
-			r = r.Sub(0, 0, left-1, r.H)
+			shown.drawView(r.Sub(0, 0, left-1, r.H))
 		case charted:
-			picture.Aside = summary(&l.Measured)
+			shown.view.Aside = summary(&l.Measured)
+			shown.drawView(r)
+		default:
+			shown.draw(r)
 		}
-		panel.DrawView(r, picture)
 	}
 
 	switch {
@@ -190,7 +169,7 @@ func (p *learn) liveAbove(r cell.Region, l *lesson.Lesson) (height int, draw fun
 	case named:
 		return viewRows + 1, func() {
 			drawView(r.Sub(0, 0, r.W, viewRows))
-			pane.Faults(r.Sub(0, viewRows, r.W, 1), p.data())
+			pane.Notices(r.Sub(0, viewRows, r.W, 1), p.data(), "")
 		}
 	case charted && r.W >= minChartBeside:
 		return live.H, func() {
@@ -203,16 +182,16 @@ func (p *learn) liveAbove(r cell.Region, l *lesson.Lesson) (height int, draw fun
 	return live.H, func() { p.drawLab(live) }
 }
 
-// drawLabWithView draws the topology and, if that leaves room, the lab's view beside or below it.
+// drawLabWithView draws the topology and, if that leaves room, the figures beside or below it.
 func (p *learn) drawLabWithView(r cell.Region, l *lesson.Lesson) {
-	picture, _, viewed := p.stepPicture(l)
-	switch rows := picture.Rows + 1; {
-	case viewed && p.labFits(r.W, r.H-rows):
+	shown := p.figures(l)
+	switch rows := shown.rows(); {
+	case shown.any() && p.labFits(r.W, r.H-rows):
 		p.drawLab(r.Sub(0, 0, r.W, r.H-rows))
-		panel.DrawView(r.Sub(0, r.H-rows, r.W, rows), picture)
-	case viewed && p.labFits(r.W-panel.MinViewWidth-1, r.H):
+		shown.draw(r.Sub(0, r.H-rows, r.W, rows))
+	case shown.any() && p.labFits(r.W-panel.MinViewWidth-1, r.H):
 		p.drawLab(r.Sub(0, 0, r.W-panel.MinViewWidth-1, r.H))
-		panel.DrawView(r.Sub(r.W-panel.MinViewWidth, 0, panel.MinViewWidth, r.H), picture)
+		shown.draw(r.Sub(r.W-panel.MinViewWidth, 0, panel.MinViewWidth, r.H))
 	default:
 		p.drawLab(r)
 	}
@@ -229,7 +208,7 @@ func drawProgress(r cell.Region, l *lesson.Lesson) {
 	}
 }
 
-// drawLab draws the topology above a line with the faults or, if it does not fit, a table of the nodes.
+// drawLab draws the topology above its notices or, if it does not fit, a table of the nodes.
 func (p *learn) drawLab(r cell.Region) {
 	d := p.data()
 	graph := r.Sub(0, 0, r.W, r.H-1)
@@ -247,5 +226,5 @@ func (p *learn) drawLab(r cell.Region) {
 		r.Text(1, r.H-1, note, cell.In(cell.Faint), r.W-2)
 		return
 	}
-	pane.Faults(r.Sub(0, r.H-1, r.W, 1), d)
+	pane.Notices(r.Sub(0, r.H-1, r.W, 1), d, p.Lab.Graph.Selected())
 }

@@ -1,4 +1,4 @@
-// Package overview is the first page: the board with the topology, and the lab's try list below it.
+// Package overview is the first page: the board with the topology and the timeline, and the lab's try list.
 package overview
 
 import (
@@ -7,6 +7,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/ddsctl/ddsctl/lib/draw/card"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
@@ -78,15 +79,40 @@ func (p *overview) Draw(r cell.Region) {
 	case p.board.Detail:
 		p.board.DrawDetail(r)
 	case result != nil:
-		result.Draw(r)
+		p.drawResult(r, result)
 	default:
-		rest := r
-		if p.hasList() {
-			rest = p.try.draw(r)
-		}
-		p.board.Unfocused = p.choosing()
-		p.board.Arrange(rest, rest.H < r.H)
+		p.drawBoard(r)
 	}
+}
+
+func (p *overview) drawBoard(r cell.Region) {
+	var own panel.Own
+	if p.hasList() {
+		own.TextRows = p.try.textRows(r)
+	}
+	if entries := len(p.Lab.Entries()); p.hasList() && entries > 0 && (r.W >= 2*listWidth || p.choosing()) {
+		own.ListWidth, own.ListRows = min(listWidth, r.W), entries
+	}
+
+	p.board.Unfocused = p.choosing()
+	list, text := p.board.Arrange(r, own)
+	if own.ListRows > 0 {
+		p.try.drawList(p.board.Section(list, "try", "", p.choosing()))
+	}
+	if own.TextRows > 0 {
+		p.try.drawText(text)
+	}
+}
+
+// drawResult draws the result card of a recorded step, with the lab above it if there is room.
+func (p *overview) drawResult(r cell.Region, result *card.Card) {
+	const minBoardRows = 12
+	_, rows := result.Canvas(r.W, r.H).Size()
+	if above := r.H - rows; above >= minBoardRows {
+		p.board.Arrange(r.Sub(0, 0, r.W, above), panel.Own{})
+		r = r.Sub(0, above, r.W, rows)
+	}
+	result.Draw(r)
 }
 
 func (p *overview) Shortcuts() []keymap.Binding {

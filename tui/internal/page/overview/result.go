@@ -5,36 +5,71 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
 )
 
-// panelText is what the open panel shows besides the list.
+// textRows returns the height of the open panel on a page, with its frame. Only an error makes it grow, because its
+// reason matters more than the picture.
+func (t *tryList) textRows(page cell.Region) int {
+	const least, most = 9, 11
+	if !t.open() {
+		return 0
+	}
+
+	rows := min(max(page.H/3, least), most, page.H/2)
+	if t.shown != nil && t.shown.Err != nil {
+		rows = max(rows, min(len(t.panelText(page.W-listWidth, rows-frame).rows)+frame, page.H/2))
+	}
+	return rows
+}
+
+// frame is the number of rows or columns that the border of a panel takes.
+const frame = 2
+
+// drawText draws the open panel.
+func (t *tryList) drawText(r cell.Region) {
+	box := r.Panel("", "", false)
+	text := t.panelText(box.W-frame, box.H)
+	if text.title.Text != "" {
+		r.Text(2, 0, " "+text.title.Text+" ", text.title.Style(), r.W-2*frame)
+	}
+	for y, row := range text.rows[:min(len(text.rows), max(box.H, 0))] {
+		row.Draw(box.Sub(1, y, box.W-frame, 1))
+	}
+
+	edge, used := r.Sub(2, r.H-1, r.W-2*frame, 1), 0
+	if more := text.omitted + max(len(text.rows)-box.H, 0); more > 0 {
+		used = edge.Right(edge.W, 0, " o: "+plural.Count(more, "more line")+" ", cell.In(cell.Accent), edge.W)
+	}
+	if text.note != "" {
+		edge.Text(0, 0, " "+text.note+" ", cell.In(cell.Accent), edge.W-used)
+	}
+}
+
+// panelText is what the open panel shows.
 type panelText struct {
 	title   styled.Piece
 	rows    []styled.Row
-	least   int    // of the rows, for which the panel grows
 	omitted int    // lines that are not in rows
 	note    string // for the bottom edge
 }
 
-// panelText describes the last action, or else the entry under the cursor. The panel can grow up to a limit.
-func (t *tryList) panelText(width, height, limit int) panelText {
+// panelText describes the last action, or else the entry under the cursor.
+func (t *tryList) panelText(width, height int) panelText {
 	j := t.shown
 	if e, found := t.tableOnDisplay(); found {
-		return t.tableText(e, width, height, limit)
+		return t.tableText(e, width, height)
 	}
 	if j == nil {
 		rows := t.preview(t.current(), width)
-		if len(rows) < height {
-			rows = slices.Insert(rows, 0, nil)
-		}
-		return panelText{rows: rows[:min(len(rows), height)]}
+		return panelText{title: styled.Bold(t.current().Label, cell.Title), rows: rows[:min(len(rows), height)]}
 	}
 
-	text := panelText{title: styled.Text("✓ "+j.Command(), cell.Good)}
+	text := panelText{title: styled.Text("✓ "+j.Command(), cell.Title)}
 	result := j.Result()
 	var notes []styled.Row
 	if all := result.Notes; len(all) > 0 {
@@ -72,7 +107,7 @@ func (t *tryList) panelText(width, height, limit int) panelText {
 			text.note = "u undoes it"
 		}
 		printed := j.Lines
-		if _, injects := j.Action.(action.Inject); injects { // the line below the topology has its faults
+		if _, injects := j.Action.(action.Inject); injects { // the top line names its faults
 			printed = nil
 		}
 		text.rows = slices.Concat(styled.Wrapped(cell.Plain, width, printed...),

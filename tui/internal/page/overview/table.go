@@ -18,8 +18,8 @@ import (
 )
 
 // tableText returns the results of an experiment with their condition, and below them why the latest design has its
-// result, and the lines that make it. The panel has a height, and can grow up to a limit.
-func (t *tryList) tableText(e format.Experiment, width, height, limit int) panelText {
+// result, and the lines that make it.
+func (t *tryList) tableText(e format.Experiment, width, height int) panelText {
 	log, latest := t.Lab.Trials.Log(e), t.Lab.Trials.LatestRow(e)
 	table, entry := log.Table(e), log.Find(latest)
 	rows, drawn := table.Rows(), table.Drawn(latest, t.Lab.Feed.Snapshot.Time)
@@ -29,10 +29,9 @@ func (t *tryList) tableText(e format.Experiment, width, height, limit int) panel
 	text := panelText{title: styled.Bold(title, cell.Title)}
 	notice := styled.Wrapped(cell.Warn, width, t.Lab.Trials.ResetRates(e, entry.Trial))
 	untried, optional := optionalRows(rows, entry, best)
-	lines := fitted(drawn, untried, optional, width, limit-len(notice)-1).Lines(width)
+	lines := fitted(drawn, untried, optional, width, height-len(notice)-1).Lines(width)
 	text.rows, text.omitted = styledLines(lines), len(drawn.Lines(width))-len(lines)
 	text.rows = slices.Concat(text.rows, notice, styled.Wrapped(cell.Dim, width, e.Condition))
-	text.least = len(text.rows)
 
 	at := slices.IndexFunc(rows, func(r experiment.Row) bool { return r.Label == latest })
 	if at < 0 || rows[at].Trial == nil {
@@ -43,13 +42,12 @@ func (t *tryList) tableText(e format.Experiment, width, height, limit int) panel
 	}
 	text.rows = append(text.rows, styled.Wrapped(cell.Plain, width, rows[at].Why, rows[at].Worth)...)
 
-	room := max(height, min(len(text.rows)+1, limit)) - len(text.rows)
+	room := height - len(text.rows)
 	if diff := ownLines(entry); at > 0 && len(diff) > 0 && room > 0 {
 		changed, _ := diffRows(diff, width, room)
 		text.rows = append(text.rows, changed...)
 	}
 
-	text.least = len(text.rows)
 	text.note = t.nextStep(table, entry.Trial)
 	return text
 }

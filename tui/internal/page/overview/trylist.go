@@ -15,13 +15,13 @@ import (
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 )
 
-// tryList is the panel at the bottom of the page: the lab's try list, and the result of the last action.
+// tryList is the lab's list of things to try, and the panel that describes an entry or the result of the last action.
 type tryList struct {
 	page.Env
 
 	focused bool
 	at      int
-	columns int // in the last frame
+	first   int // entry on display
 
 	shown *action.Job // whose result the panel shows
 	early bool        // the entry under the cursor waits for the first traffic
@@ -53,7 +53,7 @@ func (t *tryList) current() entry {
 
 func (t *tryList) choosing() bool { return t.focused && len(t.Lab.Entries()) > 0 }
 
-func (t *tryList) open() bool { return t.choosing() || t.shown != nil || t.playsTrial() }
+func (t *tryList) open() bool { return t.choosing() || t.shown != nil || t.Lab.Trials.Recorded() }
 
 // playsTrial reports whether a recording has come to a trial. Its table stays on display.
 func (t *tryList) playsTrial() bool {
@@ -94,8 +94,8 @@ func (t *tryList) keys() []keymap.Binding {
 		keymap.Both(keymap.Down, keymap.Up, t.move),
 		keymap.Both(keymap.Next, keymap.Previous, t.move),
 		[]keymap.Binding{
-			keymap.On(keymap.Right, func() { t.moveSideways(1) }),
-			keymap.On(keymap.Left, func() { t.moveSideways(-1) }),
+			keymap.On(keymap.Right, func() { t.moveToGroup(1) }),
+			keymap.On(keymap.Left, func() { t.moveToGroup(-1) }),
 			keymap.On(keymap.Try, t.close),
 			keymap.Run(keymap.Enter, func() tea.Cmd { return t.run(e) }).Needs(t.needs()),
 		})
@@ -140,9 +140,14 @@ func (t *tryList) move(by int) {
 	}
 }
 
-func (t *tryList) moveSideways(direction int) {
-	places, _ := arrange(t.groups(), max(t.columns, 1))
-	t.move(beside(places, t.at, direction) - t.at)
+// moveToGroup moves to the next (1) or previous (-1) entry that is not a design of an experiment, if there is one.
+func (t *tryList) moveToGroup(direction int) {
+	for i := t.at + direction; i >= 0 && i < len(t.Lab.Entries()); i += direction {
+		if t.entry(i).role.Design == 0 {
+			t.move(i - t.at)
+			return
+		}
+	}
 }
 
 // state returns whether an entry is in effect at the moment on display, and whether it is a switch.
