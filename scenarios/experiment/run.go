@@ -42,6 +42,8 @@ type Order struct {
 	Left string
 	// AtRest is true if the lab has just been measured without a failure, so that the trial need not wait for it.
 	AtRest bool
+	// IsUntouched is true if nothing has been done to the lab yet, so that its rest may have begun before the trial.
+	IsUntouched bool
 	// Commands replaces the trial's context for the commands among the steps. It can be nil. An interrupted command may
 	// go on in its node, so a trial that is skipped has to wait for it.
 	Commands context.Context
@@ -255,7 +257,11 @@ func (r *run) prepare(ctx context.Context, o Order) ([]format.Step, error) {
 
 	seen, calm := r.steps.Seen, observe.Steady(restLength, unrest)
 	defer r.announce(ctx, "", restTimeout)()
-	switch err := seen.Await(ctx, seen.Now(), seen.Now().Add(restTimeout), calm.Reached); {
+	from := seen.Now()
+	if o.IsUntouched && r.Needs == nil {
+		from = from.Add(-restLength)
+	}
+	switch err := seen.Await(ctx, from, seen.Now().Add(restTimeout), calm.Reached); {
 	case errors.Is(err, observe.ErrTimeout):
 		return nil, fmt.Errorf("the lab did not come to rest: %s", calm.Why())
 	case err != nil, r.trial.Spared:

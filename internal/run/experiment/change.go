@@ -112,6 +112,7 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 
 func (c change) compare(ctx context.Context, s *series) (result, error) {
 	defer s.evidence.markLatest()
+	s.Changed = c.difference.names()
 	problem, err := s.play(ctx)
 	if err != nil {
 		return c.undecided(""), err

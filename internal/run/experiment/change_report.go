@@ -21,6 +21,8 @@ type changeReport struct {
 	Command     string `json:"command"`
 
 	Difference difference `json:"difference"`
+	// Coverage is nil if there is no verdict from rounds.
+	Coverage *rounds.Coverage `json:"coverage,omitempty"`
 
 	Rounds  int            `json:"rounds"`
 	Figures []changeFigure `json:"figures"`
@@ -62,6 +64,7 @@ func (c change) undecided(problem string) result {
 func (c change) resultOf(v rounds.Verdict, control, own rounds.Side) result {
 	r := c.undecided("")
 	r.Change.Rounds, r.Change.Notes = v.Rounds, slices.Concat(v.Notes, r.Change.Notes)
+	r.Change.Coverage = &v.Coverage
 	for _, f := range v.Figures {
 		r.Change.Figures = append(r.Change.Figures, changeFigure{f.Key, f.Name, f.Control, f.Own, f.Words(), f.Agree})
 	}

@@ -55,6 +55,7 @@ type series struct {
 	sides     [2]rounds.Side
 	disturbed int // the number of rounds that did not count
 	verdict   rounds.Verdict
+	followed  time.Duration // how long the latest round has waited for calls
 }
 
 func newSeries(p rounds.Plan, con *console.Console, kept *evidence, began time.Time, control, own contender) *series {
@@ -76,6 +77,7 @@ func (s *series) play(ctx context.Context) (problem string, err error) {
 		}
 
 		began, counted := time.Now(), s.verdict.Rounds
+		s.followed = 0
 		if problem, err := s.playRound(ctx); err != nil || problem != "" {
 			return problem, err
 		}
@@ -83,6 +85,9 @@ func (s *series) play(ctx context.Context) (problem string, err error) {
 		took := time.Since(began)
 		if isFirst {
 			took += s.headStart - s.building()
+		}
+		if counted == 0 {
+			took -= s.followed // later rounds do not wait for rare calls
 		}
 		if counted == 0 && s.verdict.Rounds == 1 {
 			s.tellLength(took)
@@ -137,6 +142,10 @@ func (s *series) playRound(ctx context.Context) (problem string, err error) {
 		return o.problem, nil
 	}
 	if o.problem != "" {
+		for i, r := range o.both {
+			s.sides[i].SetAside = append(s.sides[i].SetAside, rounds.Round{Invariants: r.Invariants})
+		}
+
 		s.disturbed++
 		if err := s.evidence.setAside(number, s.disturbed); err != nil || s.disturbed < hostload.Tries {
 			return "", err
@@ -178,15 +187,39 @@ func (s *series) measure(ctx context.Context, number int) (o outcome, err error)
 	o.both, err = s.onBoth(ctx, number, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
 		return s.copies[i].playFault(ctx, healthy[i], tell)
 	})
+	o.checkFaulty(s.sides)
+	if err != nil || o.problem != "" {
+		return o, err
+	}
+
+	o.both, err = s.followCalls(ctx, number, o.both)
+	o.checkFaulty(s.sides)
+	return o, err
+}
+
+// followCalls waits until both sides have made their calls again, and shows what it is waiting for.
+func (s *series) followCalls(ctx context.Context, number int, both [2]rounds.Round) ([2]rounds.Round, error) {
+	progress, title, began := s.con.Progress(), fmt.Sprintf("round %d, both sides", number), time.Now()
+	defer progress.Close()
+	defer progress.Drop(title)
+
+	both, err := s.FollowCalls(ctx, s.sides, both, func(text string) {
+		progress.Update(title, title, output.Working, text)
+	})
+	s.followed = time.Since(began)
+	return both, err
+}
+
+// checkFaulty notes the problem of a side that has had the fault.
+func (o *outcome) checkFaulty(sides [2]rounds.Side) {
 	for i, r := range o.both {
 		switch why := r.Problem(); {
 		case why == hostload.Mark:
 			o.problem = cmp.Or(o.problem, busyProblem)
 		case why != "":
-			o.problem = fmt.Sprintf("Could not tell: under the fault, %s has no result: %s.", s.sides[i].Label, why)
+			o.problem = fmt.Sprintf("Could not tell: under the fault, %s has no result: %s.", sides[i].Label, why)
 		}
 	}
-	return o, err
 }
 
 // checkHealthy notes the problem of a side that has had no fault yet. One start that does not work rules out a pass.

@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -50,6 +51,46 @@ func TestARareOutageDoesNotPassAndItsRoundIsNamed(t *testing.T) {
 	var said strings.Builder
 	require.NoError(t, r.print(console.New(nil, io.Discard, &said), "json"))
 	require.Regexp(t, `are in \S+shop-TestARare\S+; the verdict rests on round-03, round-08`, said.String())
+}
+
+// losing returns a round in which an invariant has measured a loss.
+func losing(r rounds.Round, lost float64) rounds.Round {
+	r.Invariants = []invariant.Reading{{Excess: lost, Measured: fmt.Sprint(lost)}}
+	return r
+}
+
+func TestLostDataEndsTheExperimentAtTheSecondTime(t *testing.T) {
+	kept, lost := losing(round(194, 0.002), 0), losing(round(194, 0.002), 3)
+	own := playing(lost, kept, lost, kept, kept)
+	own.invariants = []format.Invariant{{Name: "no mail is lost"}}
+
+	r, _, err := compared(t, playing(kept), own)
+	require.NoError(t, err)
+	require.Equal(t, []any{expect.Fails, 3}, []any{r.Verdict, own.starts})
+	requireInEachText(t, r, `Worse over 3 rounds: it breaks "no mail is lost" in 2 of 3 rounds.`)
+}
+
+func TestDataThatIsLostInADisturbedRoundRulesOutAPass(t *testing.T) {
+	for lost, verdict := range map[float64]expect.Verdict{0: expect.Holds, 3: expect.Unknown} {
+		good := losing(round(0, 0.002), 0)
+		own := playing(losing(busy, lost), good, good, good, good, good)
+		own.invariants = []format.Invariant{{Name: "no mail is lost"}}
+
+		r, _, err := compared(t, playing(losing(round(200, 2), 0)), own)
+		require.NoError(t, err)
+		require.Equal(t, verdict, r.Verdict)
+	}
+}
+
+func TestAChangedServiceThatDidNoWorkRulesOutAPass(t *testing.T) {
+	for in, verdict := range map[aspect]expect.Verdict{inImage: expect.Unknown, removed: expect.Holds} {
+		own := playing(round(0, 0.002))
+		own.difference.Services = []changedService{{"cron", []aspect{in}}}
+
+		r, _, err := compared(t, playing(round(200, 2)), own)
+		require.NoError(t, err)
+		require.Equal(t, verdict, r.Verdict)
+	}
 }
 
 func TestOneStartThatServesNothingRulesOutAPass(t *testing.T) {
@@ -115,7 +156,7 @@ func TestTheMeasurementsHaveTheInvariantsButNoSecretAndNoResponse(t *testing.T) 
 	plan := rounds.Plan{Invariants: []format.Invariant{{Name: "no duplicate"}, {Name: "no gap"}}}
 
 	prefix := filepath.Join(t.TempDir(), "round-01", "after")
-	seen := []telemetry.Snapshot{{Lab: password}}
+	seen := []telemetry.Snapshot{{Lab: password, Exchanges: []telemetry.Exchange{{Name: "GET Birch"}}}}
 	require.NoError(t, saveMeasurements(prefix, plan, r, seen, known.Values))
 
 	figures, err := os.ReadFile(prefix + figuresSuffix)

@@ -71,7 +71,8 @@ func (s *sideCopy) start(ctx context.Context, prefix string, tell func(string)) 
 		return r, fmt.Errorf("connect to %s: %w", s.label, err)
 	}
 
-	s.now.seen = observe.Watch(context.WithoutCancel(ctx), s.now.lab, observe.Options{}) // finish closes it
+	hidden := s.secretsOf(ctx, s.now.up, s.now.lab)
+	s.now.seen = rounds.Watch(context.WithoutCancel(ctx), s.now.lab, hidden.Values) // finish closes it
 	return s.player(tell).Serve(ctx)
 }
 

@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/console"
@@ -77,6 +78,11 @@ func (c *changeReport) provenance() string {
 
 // tellNotes prints what stands below the verdict. paragraph wraps a text.
 func (c *changeReport) tellNotes(con *console.Console, paragraph func(first, indent, text string)) {
+	con.Tell("")
+	for _, line := range c.coverage() {
+		paragraph("", "  ", line)
+	}
+
 	for _, n := range c.Notes {
 		paragraph("\n", "", n.Text)
 		for _, line := range n.Example {
@@ -95,7 +101,10 @@ func (c *changeReport) plain() string {
 		return ""
 	}
 
-	lines := []string{c.table(width)}
+	lines := c.coverage()
+	if c.Rounds > 0 {
+		lines = slices.Insert(lines, 0, c.table(width))
+	}
 	for _, n := range c.Notes {
 		lines = append(append(lines, n.Text), n.Example...)
 	}

@@ -42,6 +42,8 @@ type script struct {
 	healthy, faulty        []rounds.Round
 	build, startup, length time.Duration // of the first start, of each start, and of each fault
 	err                    error         // of a fault
+	invariants             []format.Invariant
+	difference             difference
 
 	prefix                   string
 	starts, played, finished int
@@ -102,6 +104,8 @@ func compared(t *testing.T, control, own *script) (report, string, error) {
 		tree:   git.WorkingTree{Commit: "9f3c2e1bbbb"},
 	}
 
+	c.Invariants, c.difference = own.invariants, own.difference
+
 	var shown bytes.Buffer
 	kept := newEvidence("shop", t.Name(), nil)
 	con := console.New(nil, &shown, &shown)
@@ -144,6 +148,12 @@ slowest responses   2ms               2ms
 
 ✓  "working tree" should help
    Better over 5 rounds.
+
+Services that differ: none
+Changed files that reach no container: none
+Links not seen to recover: none
+Figures already at their limit: failed requests, slowest responses, recovered
+  after
 
 After the fault was healed, main (26d0b08) did not recover in 5 of 5 rounds: 100
 % of the requests fail.

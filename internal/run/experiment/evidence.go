@@ -159,6 +159,7 @@ func saveMeasurements(prefix string, p rounds.Plan, r rounds.Round, seen []telem
 
 	return writePrivate(prefix+snapshotsSuffix, hide, func(w io.Writer) error {
 		for _, s := range seen {
+			s.Exchanges, s.ExchangesOmitted = nil, 0 // they are many, and their names may contain personal data
 			if err := telemetry.Write(w, s); err != nil {
 				return err
 			}

@@ -81,6 +81,12 @@ func (c *changeReport) markdownTable() string {
 }
 
 func (c *changeReport) markdownNotes() (blocks []string) {
+	var items []string
+	for _, line := range c.coverage() {
+		items = append(items, "- "+escaped(line))
+	}
+
+	blocks = []string{"Coverage:", strings.Join(items, "\n")}
 	for _, n := range c.Notes {
 		blocks = append(blocks, escaped(n.Text), codeBlock(n.Example...))
 	}

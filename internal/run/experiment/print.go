@@ -80,6 +80,12 @@ func (r result) tell(con *console.Console) {
 	}
 }
 
+// unplayedClaims has what the working tree should do, by the verdict that has needed no round.
+var unplayedClaims = map[expect.Verdict]string{expect.Holds: "not harm", expect.Fails: "start"}
+
+// problemInFull returns the Problem with the coverage and the notes.
+func (r result) problemInFull() string { return strings.TrimSpace(r.Problem + "\n" + r.Change.plain()) }
+
 // asRuns returns a run for each experiment, with an expectation for each design except the control.
 func (r report) asRuns() (runs []record.Record) {
 	share := time.Duration(r.Seconds * float64(time.Second) / float64(len(r.Experiments)))
@@ -87,11 +93,12 @@ func (r report) asRuns() (runs []record.Record) {
 		run := record.Record{Scenario: e.Name, Lab: r.Lab, Start: r.Start, End: r.Start.Add(share)}
 		run.Refused = e.refused
 		if len(e.Designs) == 0 && e.unplayed == "" {
-			run.Error = e.Problem
+			run.Error = e.problemInFull()
 		}
-		if e.unplayed == expect.Fails {
+		if claim := unplayedClaims[e.unplayed]; claim != "" {
 			run.Expectations = []expect.Result{{
-				Text: `"` + workingTree + `" should start`, Verdict: e.unplayed, Expected: "it to start", Why: e.Problem,
+				Text: `"` + workingTree + `" should ` + claim, Verdict: e.unplayed, Expected: "it to " + claim,
+				Why: e.problemInFull(),
 			}}
 		}
 

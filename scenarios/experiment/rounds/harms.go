@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
+	"github.com/ddsctl/ddsctl/scenarios/judge/work"
 )
 
 // gravity is how bad a harm is.
@@ -33,11 +34,16 @@ func (p Plan) harmsOf(usual, r Round) (harms []harm) {
 	}
 	for k, i := range p.Invariants {
 		if r.breaks(k) && !usual.breaks(k) {
-			addSevere(`it breaks "` + i.Name + `"`)
+			addSevere(breaking(i))
 		}
 	}
 	if r.isBroken() && !usual.isBroken() {
 		addSevere("it stays broken")
+	}
+	for _, a := range r.absent {
+		if isMissed(a) && !usual.lacks(a.Call) {
+			harms = append(harms, harmOfMissing(a))
+		}
 	}
 
 	usual.Trial.Healthy, r.Trial.Healthy = &usual.Healthy.Trial, &r.Healthy.Trial
@@ -52,6 +58,17 @@ func (p Plan) harmsOf(usual, r Round) (harms []harm) {
 		}
 	}
 	return harms
+}
+
+// harmOfMissing returns the harm of a call that only the other side has made again. If chance can explain that in one
+// round, it only counts once it recurs.
+func harmOfMissing(a work.Absence) harm {
+	text := silenceOf(a.Call)
+	h := harm{experiment.Harm{Text: text, Kind: text, Grave: true}, grave}
+	if hasStopped(a) {
+		h.gravity = severe
+	}
+	return h
 }
 
 // withoutReplies returns a round that is no yardstick for the content of responses.
@@ -91,6 +108,11 @@ func (p Plan) rankHarms(control, own Side) (ranked []rankedHarm) {
 		isKnown := func(other rankedHarm) bool { return other.Kind == h.Kind && other.gravity == h.gravity }
 		if !slices.ContainsFunc(ranked, isKnown) {
 			ranked = append(ranked, rankHarm(h, done, suffered))
+		}
+	}
+	for i, h := range ranked {
+		if slices.Contains(p.provenHarms(control, own), h.Kind) {
+			ranked[i].finding = ClearlyWorse
 		}
 	}
 

@@ -7,6 +7,25 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
+// proofRounds is the number of rounds in which only the change must break an invariant for that to be proof. An
+// invariant is an exact check, so it needs no test against the spread between the rounds.
+const proofRounds = 2
+
+// breaking returns the harm of a broken invariant.
+func breaking(i format.Invariant) string { return `it breaks "` + i.Name + `"` }
+
+// provenHarms returns the harms of the invariants that the change has broken repeatedly, and the control never.
+func (p Plan) provenHarms(control, own Side) (harms []string) {
+	for k, i := range p.Invariants {
+		breaks := func(r Round) bool { return r.breaks(k) }
+		isChecked := func(r Round) bool { return r.whyUnchecked(k) == "" }
+		if own.count(breaks) >= proofRounds && control.count(breaks) == 0 && control.count(isChecked) >= proofRounds {
+			harms = append(harms, breaking(i))
+		}
+	}
+	return harms
+}
+
 // breaks reports whether the Plan's invariant with an index was broken after the round.
 func (r Round) breaks(k int) bool { return r.whyUnchecked(k) == "" && r.Invariants[k].Excess > 0 }
 
@@ -41,6 +60,14 @@ func (p Plan) invariantNotes(control, own Side) (notes []Note) {
 		}
 		if at := slices.IndexFunc(control.Rounds, breaks); at >= 0 {
 			notes = append(notes, Note{Text: violation(control, at)})
+		}
+
+		for at, r := range own.SetAside {
+			if r.breaks(k) && !control.SetAside[at].breaks(k) {
+				notes = append(notes, Note{doubt: breaking(i) + " in a round that did not count", Text: fmt.Sprintf(
+					`Only %s broke the invariant "%s" in a round that was disturbed (not-counted-%d). It measured: %s.`,
+					own.Label, i.Name, at+1, r.Invariants[k].Measured)})
+			}
 		}
 
 		if at := slices.IndexFunc(own.Rounds, func(r Round) bool { return r.whyUnchecked(k) != "" }); at >= 0 {

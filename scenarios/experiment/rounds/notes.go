@@ -18,6 +18,9 @@ type Note struct {
 	isOpen bool   // more rounds may remove the doubt
 }
 
+// isLasting reports whether the note rules out a pass, however many rounds follow.
+func (n Note) isLasting() bool { return n.doubt != "" && !n.isOpen }
+
 // recoveryNotes names what has not recovered, and what makes the change recover later than the control.
 func recoveryNotes(control, own Side, back Figure) (notes []Note) {
 	add := func(text string, r Round) {

@@ -27,13 +27,13 @@ const (
 var serving = format.Step{Until: "errors < 50% for 2s", Within: workload.Duration(time.Minute)}
 
 // Player plays one round of a side that has just started: Serve, Healthy, and then Play. The caller lets both sides
-// finish each part before the next one begins, so that no start falls into a measurement.
+// finish each part before the next one begins, so that no start falls into a measurement. FollowCalls ends the round.
 type Player struct {
 	Plan
 
 	Label string
-	Lab   experiment.Lab // the running copy of the side
-	Seen  *observe.Buffer
+	Lab   experiment.Lab  // the running copy of the side
+	Seen  *observe.Buffer // from Watch
 	// Tell gets a few words on what is going on. It is called from several goroutines.
 	Tell func(string)
 }
@@ -57,7 +57,8 @@ func (p Player) Healthy(ctx context.Context) (Round, error) {
 	e := p.Experiment
 	e.Settle, e.Price = 0, nil
 
-	r, err := p.try(ctx, experiment.Order{Experiment: e, Trial: experiment.Trial{Design: p.Label, Spared: true}})
+	order := experiment.Order{Experiment: e, Trial: experiment.Trial{Design: p.Label, Spared: true}, IsUntouched: true}
+	r, err := p.try(ctx, order)
 	if err == nil && r.Problem() == "" {
 		p.completeSamples(ctx, r.during)
 	}
@@ -104,6 +105,7 @@ func (p Player) Play(ctx context.Context, healthy Round) (Round, error) {
 	if spoilt := aftermath.Check(ctx); spoilt.Cause != "" {
 		r.Trial.Problem, r.Trial.Service = spoilt.Why, nil
 	}
+	r.running = running{seen: p.Seen, healed: healed, played: p.Seen.Now()}
 	return r, context.Cause(ctx)
 }
 
@@ -111,7 +113,7 @@ func (p Player) invariants() invariant.Lab {
 	return invariant.Lab{Seen: p.Seen, Nodes: p.Lab, DefaultWithin: p.patience()}
 }
 
-// checkInvariants gives each invariant its time to come true. The side's data is new, so no violation is inherited.
+// checkInvariants gives each invariant its time to come true. A side inherits no violation from its data.
 func (p Player) checkInvariants(ctx context.Context) (readings []invariant.Reading) {
 	from := p.Seen.Now()
 	for _, i := range p.Invariants {

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/scenarios/judge/invariant"
 	"github.com/ddsctl/ddsctl/scenarios/judge/recovery"
+	"github.com/ddsctl/ddsctl/scenarios/judge/work"
 )
 
 // Goal is what a change should do in order to pass.
@@ -35,12 +36,16 @@ type Plan struct {
 	Workloads []workload.Spec
 	// Invariants are those of the working tree. They apply to both sides.
 	Invariants []format.Invariant
+	// Changed are the services of the working tree that differ from the control's.
+	Changed []string
 }
 
 // Side is what the control or the change has done. Both sides have the same number of rounds.
 type Side struct {
 	Label  string
 	Rounds []Round
+	// SetAside are the rounds that do not count, because something has disturbed either side.
+	SetAside []Round
 }
 
 // Round is one trial, and the recovery from it.
@@ -56,6 +61,10 @@ type Round struct {
 
 	calls              map[link]float64 // per request of a user
 	during, afterwards samples
+
+	running running
+	use     work.Use
+	absent  []work.Absence // compared with the other side in the same round
 }
 
 // requests returns how many requests were due in the round's window, and how many of them were not served.

@@ -64,7 +64,7 @@ func play(p Plan, before, after func(n int) Round) (v Verdict) {
 	control, own := Side{Label: "main"}, Side{Label: "tree"}
 	for n := 0; !v.IsFinal; n++ {
 		control.Rounds, own.Rounds = append(control.Rounds, before(n)), append(own.Rounds, after(n))
-		if len(own.Rounds) >= Min {
+		if len(own.Rounds) >= Min || p.Invariants != nil {
 			v = p.Judge(control, own)
 		}
 	}

@@ -24,14 +24,15 @@ type Verdict struct {
 	// Doubt is why Passes is unknown, in a few words. If a change fails for lack of a gain, it is the harm that the
 	// rounds have not ruled out, or "".
 	Doubt string
-	// IsFinal is false if more rounds may change the verdict.
+	// IsFinal is false if more rounds may change Passes.
 	IsFinal bool
 	// IsUnhurt is true if the change should help, and the fault has hurt neither side.
 	IsUnhurt bool
 
-	Rounds  int
-	Figures []Figure
-	Notes   []Note
+	Rounds   int
+	Figures  []Figure
+	Notes    []Note
+	Coverage Coverage
 	// Deciding has the indexes of the rounds in which the change has done a grave harm.
 	Deciding []int
 }
@@ -40,12 +41,13 @@ type Verdict struct {
 func (p Plan) Judge(control, own Side) Verdict {
 	c := p.compare(control, own)
 	v := Verdict{Rounds: len(own.Rounds), Figures: c.figures, Deciding: c.deciding(), Passes: expect.Unknown}
+	v.Coverage = p.coverage(control, own)
 	v.Verdict, _ = c.decide(onlyClear)
 	_, mayPass := c.decide(atBest)
 	_, mustPass := c.decide(atWorst)
 
 	v.Notes = slices.Concat(p.invariantNotes(control, own), recoveryNotes(control, own, c.figure(Recovers)),
-		p.writeNotes(control, own), p.contentNotes(control, own))
+		p.writeNotes(control, own), p.contentNotes(control, own), p.coverageNotes(control, own))
 	doubt := firstDoubt(v.Notes)
 	isUnhurt := p.hurtsNeither(control, own) && c.isLevel()
 
@@ -54,6 +56,8 @@ func (p Plan) Judge(control, own Side) Verdict {
 	case isUnhurt && p.Should != NotHarm:
 		v.IsUnhurt, v.IsFinal = true, v.Rounds >= unhurtRounds
 		return v
+	case p.provenHarms(control, own) != nil:
+		v.Passes = expect.Fails
 	case v.Rounds < Min:
 		v.Doubt, isOpen = fmt.Sprintf("it takes %d rounds", Min), true
 	case !mayPass && v.Outcome == experiment.Harmed:
@@ -62,22 +66,26 @@ func (p Plan) Judge(control, own Side) Verdict {
 		v.Doubt = c.unmeasured
 	case !mayPass:
 		v.Passes, v.Doubt = expect.Fails, c.unclearHarm()
-		isOpen = v.Doubt != ""
+	case doubt.isLasting() && !c.mayFail():
+		v.Doubt = doubt.doubt
 	case !mustPass:
 		v.Doubt, isOpen = cmp.Or(c.unclearHarm(), tooVaried), true
 	case doubt.doubt != "":
 		v.Doubt, isOpen = doubt.doubt, doubt.isOpen
 	default:
 		v.Passes = expect.Holds
-		v.Notes = slices.Concat(c.excusedNotes(isUnhurt), v.Notes, p.unchecked(control, own))
+		v.Notes = slices.Concat(c.excusedNotes(isUnhurt), v.Notes, p.unchecked(control, own), unreadNotes(own))
 	}
 
 	v.IsFinal = !isOpen || v.Rounds >= Max
 	return v
 }
 
-// firstDoubt returns the first note that rules out a pass, or the zero value.
+// firstDoubt returns the first note that rules out a pass, or the zero value. It prefers one that is lasting.
 func firstDoubt(notes []Note) Note {
+	if at := slices.IndexFunc(notes, Note.isLasting); at >= 0 {
+		return notes[at]
+	}
 	if at := slices.IndexFunc(notes, func(n Note) bool { return n.doubt != "" }); at >= 0 {
 		return notes[at]
 	}
@@ -159,6 +167,14 @@ func (c comparison) isLevel() bool {
 	differs := func(f Figure) bool { return f.Finding != Level }
 	counts := func(h rankedHarm) bool { return h.finding < Level }
 	return !slices.ContainsFunc(c.figures, differs) && !slices.ContainsFunc(c.harms, counts)
+}
+
+// mayFail reports whether more rounds may show a harm that is only suspected, or the lack of a gain that is needed.
+func (c comparison) mayFail() bool {
+	_, passesIfClear := c.decide(onlyClear)
+	return !passesIfClear ||
+		slices.ContainsFunc(c.figures, func(f Figure) bool { return f.Finding == PerhapsWorse }) ||
+		slices.ContainsFunc(c.harms, func(h rankedHarm) bool { return h.finding == PerhapsWorse })
 }
 
 // deciding returns the rounds with a grave harm.

@@ -128,14 +128,14 @@ func TestRoundsGoOnWhileAHarmIsUnclear(t *testing.T) {
 		return roundOf(back)
 	}
 
-	for _, p := range []Plan{plan(), harmless(plan())} {
-		assert.Equal(t, "worse: it stays broken in 9 of 9 rounds", wordsOf(play(p, deadOnce, cycle(dead))))
-	}
+	assert.Equal(t, "worse: it stays broken in 9 of 9 rounds", wordsOf(play(harmless(plan()), deadOnce, cycle(dead))))
+	v := play(harmless(plan()), cycle(back), deadOnce)
+	require.Equal(t, []any{expect.Unknown, Max}, []any{v.Passes, v.Rounds})
 
-	v := play(plan(), cycle(back), deadOnce)
-	require.Equal(t, []any{"no clear gain: it stays broken in 1 of 12 rounds", expect.Fails},
+	// A change without a gain fails whether or not the harm is real, so that takes no more rounds.
+	v = play(plan(), cycle(back), deadOnce)
+	require.Equal(t, []any{"no clear gain: it stays broken in 1 of 5 rounds", expect.Fails},
 		[]any{wordsOf(v), v.Passes})
-	require.Equal(t, expect.Unknown, play(harmless(plan()), cycle(back), deadOnce).Passes)
 }
 
 func TestAPassNeedsRoundsThatCanRuleOutHarm(t *testing.T) {

@@ -49,7 +49,7 @@ func TestAChangeThatBreaksAnInvariantNeverPasses(t *testing.T) {
 		{reads(well, duplicates), reads(well, holds), "better", "5 of 5 rounds of main"},
 		{
 			reads(failing, holds), reads(well, duplicates),
-			"worse: it breaks " + name + " in 5 of 5 rounds", "5 of 5 rounds of tree. Round 1 measured: 44.",
+			"worse: it breaks " + name + " in 2 of 2 rounds", "2 of 2 rounds of tree. Round 1 measured: 44.",
 		},
 		{
 			reads(failing, holds), reads(well, holds, holds, holds, holds, duplicates, holds, holds, holds),

@@ -27,10 +27,11 @@ const (
 	workloadRequests = 3
 	// maxOpen is how long after a period its requests may still be open.
 	maxOpen = 3 * time.Second
-	// moment is how long a dependency may then remain unused without adding to the time. A circuit breaker needs that
-	// long to close, and a worker to start and poll.
-	moment = 5 * time.Second
 )
+
+// Pause is how long a dependency may remain unused after users are served again, without adding to the time of the
+// recovery. A circuit breaker needs that long to close, and a worker to start.
+const Pause = 5 * time.Second
 
 // asUsual are the limits within which users are served as they are without the fault.
 var asUsual = impact.Limits{Share: impact.MinShare, Delay: 100 * time.Millisecond}
@@ -39,7 +40,8 @@ var asUsual = impact.Limits{Share: impact.MinShare, Delay: 100 * time.Millisecon
 type Goal struct {
 	// Users are the figures of the healthy system. If they have no latencies, its speed is not compared.
 	Users []impact.Figures
-	// Work are its Snapshots. If there are none, the calls between its services are not compared.
+	// Work are its Snapshots. They show how often the calls between its services fail, and which of them each request
+	// of the users needs. If there are none, calls are not compared.
 	Work []telemetry.Snapshot
 	// Unready describes a node that does not work. The default is observe.Unready.
 	Unready observe.Disturbance
@@ -131,7 +133,7 @@ func (w *watch) ends(seen []telemetry.Snapshot) bool {
 
 func (w *watch) recovered() Result {
 	at, last := w.from, w.symptom
-	if w.unused.Text != "" && w.resumed.Sub(w.from) > moment {
+	if w.unused.Text != "" && w.resumed.Sub(w.from) > Pause {
 		at, last = w.resumed, w.unused
 	}
 	return Result{Seconds: at.Sub(w.healed).Seconds(), Last: last.Text, Unused: last.Service}
@@ -171,7 +173,7 @@ func (w *watch) isCalmOnTheWhole(seen []telemetry.Snapshot, deadline time.Time) 
 	return w.isCalm
 }
 
-// findAnswers looks at all Snapshots since the calm period began, because a worker may skip any single period.
+// findAnswers looks at all Snapshots since the calm period began, because a dependency may be skipped in any one.
 func (w *watch) findAnswers(seen []telemetry.Snapshot) {
 	if lack := work.Unanswered(w.Work, since(seen, w.from)); lack.Text != "" {
 		w.unused = lack

@@ -23,8 +23,7 @@ const forever = 1000
 // them. A worker polls db. The numbers are the seconds for which something lasts.
 type shop struct {
 	failing, skipsCache, cacheFails float64
-	workerIdle, workerUnread        float64
-	pollEvery                       int // in Snapshots; the default is 4
+	workerIdle, cacheUnread         float64
 	db                              telemetry.Node
 	dbLasts                         float64
 	cacheRole                       string
@@ -46,17 +45,16 @@ func (c shop) snapshots(seconds int) (seen []telemetry.Snapshot) {
 			s.Nodes[3].Phase, s.Nodes[3].Health = c.db.Phase, c.db.Health
 		}
 
-		every := max(c.pollEvery, 4)
-		polls := times(1, i%every == every-1 && !lasts(c.workerIdle))
-		replies += polls
+		polls := times(1, i%4 == 3 && !lasts(c.workerIdle))
+		replies += times(10, !lasts(c.skipsCache))
 		s.Links = []telemetry.Link{
 			link("client", "web", 10, times(10, lasts(c.failing))),
 			link("web", "cache", times(10, !lasts(c.skipsCache)), times(10, lasts(c.cacheFails))),
 			link("worker", "db", polls, 0),
 		}
-		s.Links[2].Backward.Packets = replies
-		if lasts(c.workerUnread) {
-			s.Links[2].Requests = nil
+		s.Links[1].Backward.Packets = replies
+		if lasts(c.cacheUnread) {
+			s.Links[1].Requests = nil
 		}
 
 		s.Traffic = []telemetry.Traffic{{Workload: "users", Due: usersAt(start, lasts(c.failing))}}
@@ -103,14 +101,11 @@ func resultOf(t *testing.T, healthy, later shop) Result {
 }
 
 func TestASystemHasRecoveredOnceItWorksAsWithoutTheFault(t *testing.T) {
-	const (
-		noCache  = "web no longer gets answers from cache"
-		noWorker = "worker no longer gets answers from db"
-	)
+	const noCache = "web no longer gets answers from cache"
 	starting := telemetry.Node{Phase: engine.PhaseRunning, Health: telemetry.HealthStarting}
 	unchecked := telemetry.Node{Phase: engine.PhaseRunning, Health: telemetry.HealthFailing}
 	crashed := telemetry.Node{Phase: engine.PhaseExited, Health: telemetry.HealthDown}
-	optional, encrypted := shop{cacheRole: "optional"}, shop{workerUnread: forever}
+	optional := shop{cacheRole: "optional"}
 
 	for name, c := range map[string]struct {
 		healthy, later shop
@@ -124,21 +119,17 @@ func TestASystemHasRecoveredOnceItWorksAsWithoutTheFault(t *testing.T) {
 		"before its healthcheck": {later: shop{db: unchecked, dbLasts: 30}},
 		"with a crashed node":    {later: shop{db: crashed, dbLasts: forever}, seconds: 20, broken: "node db is down"},
 
-		"a breaker":             {later: shop{skipsCache: 3}},
-		"a slow breaker":        {later: shop{skipsCache: 12}, seconds: 12.5},
-		"a stuck breaker":       {later: shop{skipsCache: forever}, seconds: 20, broken: noCache},
-		"an optional cache":     {healthy: optional, later: shop{skipsCache: forever, cacheRole: "optional"}},
-		"errors that it hides":  {later: shop{cacheFails: 8}, seconds: 8},
-		"a worker that is late": {later: shop{workerIdle: 3}},
-		"a slower poll":         {later: shop{pollEvery: 9}},
-		"a dead worker":         {later: shop{workerIdle: forever}, seconds: 20, broken: noWorker},
+		"a breaker":            {later: shop{skipsCache: 3}},
+		"a slow breaker":       {later: shop{skipsCache: 12}, seconds: 12.5},
+		"a stuck breaker":      {later: shop{skipsCache: forever}, seconds: 20, broken: noCache},
+		"an optional cache":    {healthy: optional, later: shop{skipsCache: forever, cacheRole: "optional"}},
+		"errors that it hides": {later: shop{cacheFails: 8}, seconds: 8},
 
-		"a worker whose calls are not read any more": {later: encrypted},
-		"a worker with encryption":                   {healthy: encrypted, later: encrypted},
-		"a dead worker with encryption": {
-			healthy: encrypted, later: shop{workerUnread: forever, workerIdle: forever}, seconds: 20, broken: noWorker,
+		"a worker, which needs a control as its yardstick": {later: shop{workerIdle: forever}},
+		"a cache whose calls are not read any more":        {later: shop{cacheUnread: forever}},
+		"a cache that is neither read nor used": {
+			later: shop{cacheUnread: forever, skipsCache: forever}, seconds: 20, broken: noCache,
 		},
-		"a job that is rare anyway": {healthy: shop{pollEvery: 16}, later: shop{workerIdle: forever}},
 	} {
 		got := resultOf(t, c.healthy, c.later)
 		assert.InDelta(t, c.seconds, got.Seconds, 0.15, name)

@@ -2,7 +2,8 @@
 // is no pass: a service that hides its errors, or does nothing, has none either.
 //
 // Compare, Failing and Unanswered take the healthy lab as the control, and Lacks another design under the same failure.
-// Stalled is for a check that has only the lab as it is now.
+// Use follows single calls through a fault, in two labs side by side. Stalled is for a check that has only the lab as
+// it is now.
 package work
 
 import (
@@ -34,8 +35,6 @@ const (
 	minPerRequest = 0.7
 	// minCalls is the number of usual calls from which their absence is no chance.
 	minCalls = 5
-	// minPolls is the same for the regular calls of a worker, which may come in batches.
-	minPolls = 4
 )
 
 // pool identifies nodes that can do each other's work, such as the shards of a store.
@@ -63,17 +62,15 @@ type calls struct {
 	cached            bool     // the caller is a cache
 	succeeded, failed float64
 	refused           float64 // the failed ones whose node was not running
-	answered          []int   // the indexes of the Snapshots in which one has succeeded
+	isAnswered        bool
 }
 
 func (c calls) name() string { return strings.Join(c.services, ", ") }
 
 // period is the work of a lab during some Snapshots.
 type period struct {
-	length int // the number of Snapshots
-	calls  map[dependency]calls
-	called map[string]bool // the callers that have answered other nodes
-	users  float64         // the requests of the users to the pool that gets most of them
+	calls map[dependency]calls
+	users float64 // the requests of the users to the pool that gets most of them
 }
 
 func nodesOf(s telemetry.Snapshot) map[string]telemetry.Node {
@@ -94,10 +91,15 @@ func callerOf(n telemetry.Node) string {
 	return serviceOf(n)
 }
 
+func isCache(n telemetry.Node) bool {
+	_, hasHits := n.Stats["hit_rate"]
+	return hasHits || strings.Contains(n.Role, roleCache)
+}
+
 func periodOf(snapshots []telemetry.Snapshot) period {
-	p := period{length: len(snapshots), calls: map[dependency]calls{}, called: map[string]bool{}}
+	p := period{calls: map[dependency]calls{}}
 	users, replies := map[pool]float64{}, replyPackets{}
-	for i, s := range snapshots {
+	for _, s := range snapshots {
 		nodes := nodesOf(s)
 		for _, l := range s.Links {
 			from, inside := nodes[l.From]
@@ -107,7 +109,6 @@ func periodOf(snapshots []telemetry.Snapshot) period {
 				continue
 			}
 
-			p.called[callerOf(to)] = p.called[callerOf(to)] || isAnswered
 			if from.Role == roleClient {
 				users[poolOf(to)] += float64(latest.Ended)
 				p.users = max(p.users, users[poolOf(to)])
@@ -116,9 +117,7 @@ func periodOf(snapshots []telemetry.Snapshot) period {
 
 			d := dependency{callerOf(from), poolOf(to)}
 			c := p.calls[d].plus(from, to, latest)
-			if isAnswered && !slices.Contains(c.answered, i) {
-				c.answered = append(c.answered, i)
-			}
+			c.isAnswered = c.isAnswered || isAnswered
 			p.calls[d] = c
 		}
 	}
@@ -153,8 +152,7 @@ func (c calls) plus(from, to telemetry.Node, n telemetry.Counts) calls {
 	if service := serviceOf(to); !slices.Contains(c.services, service) {
 		c.services = append(c.services, service)
 	}
-	_, hits := from.Stats["hit_rate"]
-	c.cached = c.cached || hits || strings.Contains(from.Role, roleCache)
+	c.cached = c.cached || isCache(from)
 	c.succeeded += float64(n.Ended) - float64(n.Failed)
 	c.failed += float64(n.Failed)
 	if to.Phase != engine.PhaseRunning {
@@ -186,19 +184,16 @@ type Lack struct {
 // such a call, and none succeeds any more. The work may move to other nodes of the same kind.
 func Compare(healthy, now []telemetry.Snapshot) string {
 	was, is := periodOf(healthy), periodOf(now)
-	return cmp.Or(is.failing(was), is.unanswered(was, was.servesUsers)).Text
+	return cmp.Or(is.failing(was), is.unanswered(was)).Text
 }
 
 // Failing returns a dependency whose calls fail clearly more often now than in the healthy lab.
 func Failing(healthy, now []telemetry.Snapshot) Lack { return periodOf(now).failing(periodOf(healthy)) }
 
-// Unanswered returns a dependency that the healthy lab has used all the time, but that has not answered a single call
-// now. That includes the polls of a worker, so a Lack only shows a failure if now is longer than the healthy period.
+// Unanswered returns a dependency that the healthy lab has called for each request of its users, but that has not
+// answered a single call now. Rarer calls need another lab as their yardstick: see Use.
 func Unanswered(healthy, now []telemetry.Snapshot) Lack {
-	was := periodOf(healthy)
-	return periodOf(now).unanswered(was, func(d dependency) bool {
-		return was.servesUsers(d) || (was.isPolled(d) && !hasCompleted(now, d.from))
-	})
+	return periodOf(now).unanswered(periodOf(healthy))
 }
 
 func (p period) failing(healthy period) Lack {
@@ -213,9 +208,9 @@ func (p period) failing(healthy period) Lack {
 	return Lack{}
 }
 
-func (p period) unanswered(healthy period, isNeeded func(dependency) bool) Lack {
+func (p period) unanswered(healthy period) Lack {
 	for _, d := range p.expected(healthy) {
-		if usual := healthy.calls[d]; !usual.cached && isNeeded(d) && len(p.calls[d].answered) == 0 {
+		if usual := healthy.calls[d]; !usual.cached && healthy.servesUsers(d) && !p.calls[d].isAnswered {
 			return Lack{fmt.Sprintf("%s no longer gets answers from %s", d.from, usual.name()), usual.services[0]}
 		}
 	}
@@ -235,25 +230,6 @@ func (p period) expected(healthy period) []dependency {
 // servesUsers reports whether each request of the users needs a call of a dependency.
 func (p period) servesUsers(d dependency) bool {
 	return p.calls[d].succeeded >= max(minCalls, minPerRequest*p.users)
-}
-
-// isPolled reports whether a service that nothing calls has used a dependency throughout the period. The calls of other
-// services may rightly end, as they do if a cache becomes warm.
-func (p period) isPolled(d dependency) bool {
-	const parts = 3
-	answered := p.calls[d].answered
-	var used [parts]bool
-	for _, i := range answered {
-		used[i*parts/p.length] = true
-	}
-	return !p.called[d.from] && len(answered) >= minPolls && !slices.Contains(used[:], false)
-}
-
-// hasCompleted reports whether a caller has ended its job in some Snapshots.
-func hasCompleted(snapshots []telemetry.Snapshot, caller string) bool {
-	return len(snapshots) > 0 && slices.ContainsFunc(snapshots[len(snapshots)-1].Nodes, func(n telemetry.Node) bool {
-		return callerOf(n) == caller && n.Health == telemetry.HealthCompleted
-	})
 }
 
 func failsMore(now, usual calls) bool {
