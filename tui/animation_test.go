@@ -92,7 +92,7 @@ func TestTheAnimationDoesNotAnswerTheFirstQuestion(t *testing.T) {
 
 func TestTheAnimationHasTheWordsOfTheDashboard(t *testing.T) {
 	// While a command or a trial runs, the screen has its progress, and states that are too brief for the recording.
-	runs := regexp.MustCompile(`(?m)^╭ [◐◓◑◒] |[◐◓◑◒] kill a shard`)
+	runs := regexp.MustCompile(`(?m)^╭─ [◐◓◑◒] |[◐◓◑◒] kill a shard`)
 	screens := slices.DeleteFunc(animationScreens(t), runs.MatchString)
 	today := replayAnimation(t, screens)
 	assert.Empty(t, phrasesMissing(screens, today), "the dashboard no longer says this: run `make animation`")

@@ -382,6 +382,7 @@ func TestAFaultIsShownBeforeItsEffect(t *testing.T) {
 	s.Events[0].Severity = "warning"
 	m.take(s)
 	m.take(later)
+	press(m, "5")
 	require.Regexp(t, `(?s)kill redis-2 begins.*redis-2 exited`, m.plain())
 }
 

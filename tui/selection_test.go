@@ -49,7 +49,11 @@ func TestASelectedNodeHasTheFiguresOfTheWorkloadsThatReachIt(t *testing.T) {
 	m.take(s)
 
 	click(t, m, "redis-1")
+	press(m, "enter")
 	assert.Regexp(t, `used by .*direct: 100 % errors`, m.plain())
+	press(m, "esc")
+	m.Frame()
 	click(t, m, "redis-2")
+	press(m, "enter")
 	assert.Regexp(t, `used by twemproxy ← client  kv: p99 \S+ +│`, m.plain())
 }

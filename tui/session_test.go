@@ -157,6 +157,7 @@ func TestSwitchingBetweenTwoLabsTakesTwoKeys(t *testing.T) {
 	m.lab.Feed.Report("error", "redis-2 exited")
 	now = now.Add(time.Minute)
 	open("L esc", "one")
+	press(m, "5")
 	require.Regexp(t, `(?s)redis-2 exited.*not watched for 1m`, m.plain(), "what happened before is still there")
 }
 

@@ -170,7 +170,7 @@ func (c fakeControls) Switch(from, to string) trylist.Change {
 
 func TestALabIsBrokenAndFixedFromItsList(t *testing.T) {
 	f := newTryFixture(t)
-	require.Regexp(t, `(?s)redis-3.*requests by shard.*three shards.*○ kill a shard.*enter try`, f.m.plain())
+	require.Regexp(t, `(?s)○ kill a shard.*redis-3.*requests by shard.*the last .*enter try`, f.m.plain())
 
 	press(f.m, "enter enter")
 	f.pass(8*time.Second, nil)
@@ -281,7 +281,7 @@ func TestTypedCommandsShowTheirOutputAndAreRecalled(t *testing.T) {
 	f := newTryFixture(t)
 	for _, line := range []string{"lab exec etcd /ddsctl node etcd-client get app/config", "curl URL", "$ ls -l"} {
 		f.enter(line)
-		require.Regexp(t, `(?s)redis-3.*requests by shard.*color: blue.*o: 2 more lines`, f.m.plain())
+		require.Regexp(t, `(?s)redis-3.*color: blue.*o: \d+ more lines?.*the last `, f.m.plain())
 		press(f.m, "o")
 		require.Contains(t, f.m.plain(), "the end")
 		press(f.m, "esc esc")

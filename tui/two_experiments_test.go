@@ -42,13 +42,13 @@ func TestGoldenListWithTwoExperiments(t *testing.T) {
 
 func TestADesignIsTriedInTheExperimentAboveIt(t *testing.T) {
 	f := trying(t, twoExperiments())
-	press(f.m, "enter enter down enter down right enter")
+	press(f.m, "enter enter down enter right down down enter")
 
 	require.Equal(t, []string{
 		"trial of a fixed ring", "trial of eject dead shards",
 		"reset", "trial of one shard for each key", "trial of retry at once",
 	}, f.ran)
-	require.Regexp(t, `(?s)╭ request one hot key.*slow requests.*for each key .* the control.*at once .* worse`,
+	require.Regexp(t, `(?s)╭─ request one hot key.*slow requests.*for each key .* the control.*at once .* worse`,
 		f.m.plain())
 	require.Len(t, f.kept["dead"], 2)
 }
@@ -62,13 +62,13 @@ func TestTheTableFollowsTheCursor(t *testing.T) {
 	require.Equal(t, []string{"reset", "trial of one shard for each key"}, f.ran[2:], "eject is not one of its designs")
 
 	press(f.m, "left")
-	require.Regexp(t, `(?s)╭ kill a shard.*empty reads.*a fixed ring.*\+ mode: eject`, f.m.plain())
+	require.Regexp(t, `(?s)╭─ kill a shard.*empty reads.*a fixed ring.*\+ mode: eject`, f.m.plain())
 	require.NotContains(t, f.m.plain(), "slow requests")
 	press(f.m, "o")
 	require.Contains(t, f.m.plain(), "a fixed ring, measured")
 
 	press(f.m, "esc right")
-	require.Regexp(t, `(?s)╭ request one hot key.*stale reads.*the control`, f.m.plain())
+	require.Regexp(t, `(?s)╭─ request one hot key.*stale reads.*the control`, f.m.plain())
 	press(f.m, "right")
 	require.Regexp(t, `▸\$ write a key`, f.m.plain())
 	require.NotContains(t, f.m.plain(), "the control")
@@ -82,13 +82,15 @@ func TestAnotherExperimentWaitsForTheTrialThatRuns(t *testing.T) {
 		f.m.update(tea.KeyPressMsg{Code: code})
 	}
 
-	require.Regexp(t, `(?s)╭ kill a shard.*empty reads.*a fixed ring +waiting.*"request one hot key" is queued`,
+	require.Regexp(t, `(?s)╭─ kill a shard.*empty reads.*a fixed ring +waiting.*"request one hot key" is queued`,
 		f.m.plain())
 }
 
 func TestANarrowListKeepsTheDesignsBelowTheirExperiment(t *testing.T) {
 	f := trying(t, twoExperiments())
 	f.m.screen.Width = 40
+	require.Contains(t, f.m.plain(), "enter try")
+	press(f.m, "enter")
 
 	require.Regexp(t, `(?s)▶ kill a shard.*├○ eject.*└○ retry.*▶ request one.*├○ split.*├○ retry.*└○ replicate`,
 		f.m.plain())

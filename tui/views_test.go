@@ -37,13 +37,14 @@ func TestTheFirstPageShowsTheViewsInTurn(t *testing.T) {
 	m, _ := viewing(t, shardViews, 80, 24)
 	assert.Regexp(t, `(?s)twemproxy.*who works.*v: next view.*redis-1 \d+ %`, m.plain())
 	press(m, "v")
-	assert.Contains(t, m.plain(), "who is up")
+	assert.Regexp(t, `(?s)twemproxy.*the last .*requests.*redis-3 +━+ ready`, m.plain())
 	press(m, "v")
-	assert.Regexp(t, `traffic.*events`, m.plain(), "without a view, the other panels have its room")
+	assert.Regexp(t, `(?s)twemproxy.*the last .*requests.*latency`, m.plain(), "the timeline has the room of the view")
+	assert.NotContains(t, m.plain(), "━ ready")
 	assert.NotContains(t, m.plain(), "who ")
 
 	wide, _ := viewing(t, shardViews, 180, 50)
-	assert.Regexp(t, `(?s)who works[^\n]*who is up.*traffic`, wide.plain())
+	assert.Regexp(t, `(?s)who works.*the last .*requests.*latency.*who is up`, wide.plain())
 }
 
 func TestViewsGiveNothingAway(t *testing.T) {
@@ -75,7 +76,7 @@ func TestInASmallLessonTheStepChoosesBetweenViewAndTopology(t *testing.T) {
 	assert.Regexp(t, `(?s)twemproxy.*▶`, m.plain())
 	assert.NotContains(t, m.plain(), "who is up")
 	l.Subject.View = "up"
-	assert.Regexp(t, `(?s)who is up.*redis-3 +█+ ready`, m.plain())
+	assert.Regexp(t, `(?s)who is up.*redis-3 +━+ ready`, m.plain())
 	assert.NotContains(t, m.plain(), "▶")
 }
 
@@ -97,14 +98,6 @@ func TestTheTopologyStaysInPlaceThroughALesson(t *testing.T) {
 		}
 		assert.Len(t, places, 1, "at %v", size)
 	}
-}
-
-func TestAViewGetsTheRoomOfTheEmptyPanelOfEvents(t *testing.T) {
-	m, _ := viewing(t, shardViews, 120, 36)
-	m.lab.Feed.Events = nil
-	assert.Regexp(t, `(?s)who works.*traffic[^\n]*who is up`, m.Frame().Encode(&cell.Palette{Plain: true}))
-	m.lab.Feed.Report("info", "something")
-	assert.Regexp(t, `(?s)who works.*traffic[^\n]*events`, m.Frame().Encode(&cell.Palette{Plain: true}))
 }
 
 func TestARecordingCarriesItsViews(t *testing.T) {

@@ -65,10 +65,14 @@ func (b *Board) layout(r cell.Region, own Own, views shownViews, timeline Timeli
 		rows = 1 + len(b.Lab.Feed.Memory.Names())
 	}
 	graph := band{minGraphRows, min(rows, r.H) + frame}
-	if own.ListRows > 0 {
+	if own.ListRows > 0 && b.Screen.Tier() == screen.Graph {
 		graph.wanted = max(graph.wanted, min(own.ListRows+frame, r.H/3))
 	}
 	least, wanted := timeline.Rows()
+	narrow := b.Screen.Tier() != screen.Graph
+	if narrow && own.ListRows > 0 {
+		least, wanted = min(least, own.ListRows), own.ListRows
+	}
 	top, middle, bottom := divide(r.H, graph, b.middle(r.H, frame, own, views), band{least + frame, wanted + frame})
 
 	at.graph, at.middle = r.Sub(0, 0, r.W, top), r.Sub(0, top, r.W, middle)
@@ -80,6 +84,8 @@ func (b *Board) layout(r cell.Region, own Own, views shownViews, timeline Timeli
 	const comfortableText = 80
 	rest := max(r.W-own.ListWidth, 0)
 	switch {
+	case narrow && bottom > 0: // it takes the place of the timeline
+		at.timeline, at.list = cell.Region{}, at.timeline
 	case rest >= comfortableText && b.graphFits(rest, top, frame):
 		at.graph, at.middle = r.Sub(0, 0, rest, top), r.Sub(0, top, rest, middle)
 		at.list = r.Sub(rest, 0, own.ListWidth, top+middle)

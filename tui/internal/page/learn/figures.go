@@ -94,6 +94,9 @@ func (f figures) drawView(r cell.Region) {
 
 func (f figures) drawTimeline(r cell.Region) {
 	title, aside := f.timeline.Title()
+	if f.viewInTimeline() {
+		title, aside = f.view.Title, title
+	}
 	styled.Rule(r, title, aside, cell.Dim)
 	f.timeline.Draw(r.Sub(0, 1, r.W, r.H-1))
 }

@@ -186,10 +186,10 @@ func (p *learn) liveAbove(r cell.Region, l *lesson.Lesson) (height int, draw fun
 func (p *learn) drawLabWithView(r cell.Region, l *lesson.Lesson) {
 	shown := p.figures(l)
 	switch rows := shown.rows(); {
-	case shown.any() && p.labFits(r.W, r.H-rows):
+	case shown.view != nil && p.labFits(r.W, r.H-rows):
 		p.drawLab(r.Sub(0, 0, r.W, r.H-rows))
 		shown.draw(r.Sub(0, r.H-rows, r.W, rows))
-	case shown.any() && p.labFits(r.W-panel.MinViewWidth-1, r.H):
+	case shown.view != nil && p.labFits(r.W-panel.MinViewWidth-1, r.H):
 		p.drawLab(r.Sub(0, 0, r.W-panel.MinViewWidth-1, r.H))
 		shown.draw(r.Sub(r.W-panel.MinViewWidth, 0, panel.MinViewWidth, r.H))
 	default:

@@ -90,7 +90,8 @@ func (p *overview) drawBoard(r cell.Region) {
 	if p.hasList() {
 		own.TextRows = p.try.textRows(r)
 	}
-	if entries := len(p.Lab.Entries()); p.hasList() && entries > 0 && (r.W >= 2*listWidth || p.choosing()) {
+	entries, wide := len(p.Lab.Entries()), p.Screen.Tier() == screen.Graph
+	if p.hasList() && entries > 0 && (wide || p.choosing()) {
 		own.ListWidth, own.ListRows = min(listWidth, r.W), entries
 	}
 

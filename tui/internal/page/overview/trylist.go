@@ -140,10 +140,11 @@ func (t *tryList) move(by int) {
 	}
 }
 
-// moveToGroup moves to the next (1) or previous (-1) entry that is not a design of an experiment, if there is one.
+// moveToGroup moves to the next (1) or previous (-1) start of a group, if there is one. Each experiment is a group with
+// its designs, and the other entries are the last one.
 func (t *tryList) moveToGroup(direction int) {
 	for i := t.at + direction; i >= 0 && i < len(t.Lab.Entries()); i += direction {
-		if t.entry(i).role.Design == 0 {
+		if e := t.entry(i); e.isFailure() || i == 0 || (!e.hasRole && t.entry(i-1).hasRole) {
 			t.move(i - t.at)
 			return
 		}
