@@ -40,13 +40,17 @@ func (d Data) bands(n int) []timeplot.Band {
 	var out []timeplot.Band
 	have := max(min(n, len(d.History.Times)), 1)
 	for _, b := range d.History.Bands(n) {
-		out = append(out, timeplot.Band{From: b.From * n / have, To: b.To * n / have, Text: string(topology.FaultSymbol(b.Fault.Kind)) + " " + b.Fault.Kind + " " + b.Fault.Target})
+		text := string(topology.FaultSymbol(b.Fault.Kind)) + " " + b.Fault.Kind + " " + b.Fault.Target
+		out = append(out, timeplot.Band{From: b.From * n / have, To: b.To * n / have, Text: text, Ended: !b.Active})
 	}
 	return out
 }
 
 // filled returns n values for a chart: the last ones of a series, stretched if it is shorter.
 func filled(s *history.Series, n int) []float64 { return timeplot.Stretch(s.Last(n), n) }
+
+// The heights below the rates from which there is a line with the figures before a fault, and a chart of the latency.
+const minComparedRows, minLatencyRows = 5, 8
 
 // Traffic draws the results of a workload, with charts if there is room.
 func Traffic(r cell.Region, d Data, name string) {
@@ -58,8 +62,9 @@ func Traffic(r cell.Region, d Data, name string) {
 		return
 	}
 	y := rates(r.Sub(1, 0, r.W-2, r.H), t)
-	if pieces := before(d, w); len(pieces) > 0 && r.H-y >= 5 {
-		words(r.Sub(1, y, r.W-2, 1), 0, 0, pieces...)
+	// The line is there without a fault too, so that no chart moves, and it never takes the room of a chart.
+	if room := r.H - y; room >= minComparedRows && room != minLatencyRows {
+		words(r.Sub(1, y, r.W-2, 1), 0, 0, before(d, w)...)
 		y++
 	}
 	// Each chart is below the figures that it shows, and the time axis is below both.
@@ -70,18 +75,19 @@ func Traffic(r cell.Region, d Data, name string) {
 		sparkRow(r.Sub(1, y+1, r.W-2, 1), "p99  ", &w.P99, cell.Third)
 		return
 	}
-	if rows < 7 {
+	if rows < minLatencyRows-1 {
 		y += latencies(r.Sub(1, y, r.W-2, r.H-y), t)
 		ratePlot(r.Sub(0, y, r.W-1, rows-1), d, w)
 	} else {
-		ratePlot(r.Sub(0, y, r.W-1, rows/2), d, w)
-		y += rows / 2
+		ratePlot(r.Sub(0, y, r.W-1, (rows+1)/2), d, w)
+		y += (rows + 1) / 2
 		y += latencies(r.Sub(1, y, r.W-2, r.H-y), t)
 		latencyPlot(r.Sub(0, y, r.W-1, r.H-y-1), d, w)
+		r.Center(0, r.H-1, r.W, "latency on a log scale", cell.In(cell.Dim))
 	}
 	span := d.History.Span(timeplot.Plot{Braille: d.Braille, Format: numfmt.Count}.Columns(r.W - 1))
-	r.Text(7, r.H-1, numfmt.Duration(span)+" ago", cell.In(cell.Faint), r.W-12)
-	r.Right(r.W-1, r.H-1, "now", cell.In(cell.Faint), 3)
+	r.Text(7, r.H-1, numfmt.Duration(span)+" ago", cell.In(cell.Dim), r.W-12)
+	r.Right(r.W-1, r.H-1, "now", cell.In(cell.Dim), 3)
 }
 
 // withoutTraffic explains why there are no results, and adds the reason or the next step.
@@ -184,9 +190,7 @@ func ratePlot(r cell.Region, d Data, w *history.Workload) {
 	p := timeplot.Plot{Braille: d.Braille, Format: numfmt.Rate}
 	n := p.Columns(r.W)
 	p.Samples, p.Bands = n, d.bands(n)
-	if r.H < 3 { // the names would hide the line
-		p.Bands = unnamed(p.Bands)
-	}
+	p.Headed = r.H >= 3
 	p.Lines = []timeplot.Line{
 		{Values: filled(&w.Achieved, n), Style: cell.In(cell.First), Mark: '*'},
 		{Values: filled(&w.Failed, n), Style: cell.In(cell.Bad), Area: true, Fill: cell.In(cell.Bad), Mark: 'x'},
@@ -197,7 +201,7 @@ func ratePlot(r cell.Region, d Data, w *history.Workload) {
 func latencyPlot(r cell.Region, d Data, w *history.Workload) {
 	p := timeplot.Plot{Braille: d.Braille, Format: numfmt.Seconds, Log: true}
 	n := p.Columns(r.W)
-	p.Samples, p.Bands = n, unnamed(d.bands(n))
+	p.Samples, p.Bands = n, d.bands(n)
 	p.Lines = []timeplot.Line{
 		{Values: filled(&w.P999, n), Style: cell.In(inkP999), Mark: '+'},
 		{Values: filled(&w.P99, n), Style: cell.In(inkP99), Mark: '*'},
@@ -207,13 +211,6 @@ func latencyPlot(r cell.Region, d Data, w *history.Workload) {
 		p.Lines = p.Lines[1:]
 	}
 	p.Draw(r)
-}
-
-func unnamed(bands []timeplot.Band) []timeplot.Band {
-	for i := range bands {
-		bands[i].Text = ""
-	}
-	return bands
 }
 
 // Heat draws the latencies of a workload as a heat map.
@@ -230,7 +227,7 @@ func Heat(r cell.Region, d Data, name string) {
 	}
 	n := max(r.W-8, 0) * per
 	columns := timeplot.Stretch(w.Histograms[max(len(w.Histograms)-n, 0):], n)
-	timeplot.Heat{Columns: columns, Per: per, Fine: d.Color && !d.ASCII, Samples: n, Bands: unnamed(d.bands(n)), Format: numfmt.Seconds}.Draw(r.Sub(0, 0, r.W-1, r.H))
+	timeplot.Heat{Columns: columns, Per: per, Fine: d.Color && !d.ASCII, Samples: n, Bands: d.bands(n), Format: numfmt.Seconds}.Draw(r.Sub(0, 0, r.W-1, r.H))
 }
 
 // Histogram draws the latencies of a workload in the last window as bars.
@@ -297,7 +294,7 @@ func TrafficView(r cell.Region, d Data, name string) {
 		Histogram(side.Sub(0, 1, side.W, max(rows, 1)), d, name)
 		targets(side.Sub(0, rows+2, side.W, side.H-rows-2), t)
 	}
-	words(lower, 1, 0, say(cell.Dim, "latency over time (stronger: more requests)"))
+	words(lower, 1, 0, say(cell.Dim, "latency, log scale (stronger: more requests)"))
 	Heat(lower.Sub(0, 1, left, lower.H-1), d, name)
 }
 

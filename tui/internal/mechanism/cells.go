@@ -215,12 +215,9 @@ func (v *View) drawItem(r cell.Region, it item, key *legend) {
 		key.note(l, it.part, drawPiece(r, piece{look: l, labels: labels}))
 		return
 	}
-	low := look{l.ink, '━'}
-	if l == idle {
-		low = idle.thin()
-	}
+	low := l.thin()
 	l = low
-	if it.changed && low.fill == '━' {
+	if it.changed && low.fill != '─' {
 		l.fill = '▄'
 	}
 	key.note(low, it.part, drawPiece(r, piece{look: l, labels: []string{name, shortName(name)}}))

@@ -111,6 +111,15 @@ func (c curve) inkOf(value float64) cell.Ink {
 	return c.look.ink
 }
 
+// inkAt is like inkOf, but does not warn of an amount while all is well. Some lag or a few misses are normal.
+func (c curve) inkAt(g timeline.Grid, t time.Time, value float64) cell.Ink {
+	ink := c.inkOf(value)
+	if ink == cell.Warn && g.Calm != nil && g.Calm(t) {
+		return timeline.Quiet
+	}
+	return ink
+}
+
 func (c curve) severity() int {
 	if c.peak <= 0 {
 		return 0
@@ -150,10 +159,14 @@ func (v *View) drawCurves(r cell.Region, g timeline.Grid, curves []curve, times 
 	for n, c := range curves {
 		row := r.Sub(0, n*height, r.W, height)
 		now, scale := c.result()
+		ink := func(i int) cell.Ink { return c.inkAt(g, times[i], c.values[i]) }
+		if last := len(times) - 1; now.ink == cell.Warn && c.values[last] > 0 && ink(last) == timeline.Quiet {
+			now.ink = cell.Plain
+		}
 		c.drawGaps(g.Field(row).Sub(0, height-1, g.Width, 1), g, times)
 		timeline.Chart{
 			Name: c.name, Times: times, Top: tops[c.scale], Limit: c.scale.limit, Control: control[c.name],
-			Layers: []timeline.Layer{{Values: c.values, Ink: func(i int) cell.Ink { return c.inkOf(c.values[i]) }}},
+			Layers: []timeline.Layer{{Values: c.values, Ink: ink}},
 			Format: func(value float64) string { return timeline.Brief(value, c.scale.unit) },
 			Now:    []timeline.Figure{{Text: now.text, Ink: now.ink, Aside: scale}},
 		}.Draw(row, g)

@@ -92,16 +92,11 @@ func drawLanes(r cell.Region, g timeline.Grid, lanes []lane, times []time.Time) 
 
 // laneLook returns the look of a part in a lane. Only the exclusive state stands out among the good ones.
 func (v *View) laneLook(part string) look {
-	switch l := v.palette.looks[part]; {
-	case l == idle:
-		return look{cell.Faint, '─'}
-	case l == toneLooks["good"] && part == v.Exclusive:
+	l := v.palette.looks[part]
+	if l == toneLooks["good"] && part == v.Exclusive {
 		return look{cell.Role, '━'}
-	case l == toneLooks["good"]:
-		return look{timeline.Quiet, '━'}
-	default:
-		return l.thin()
 	}
+	return l.thin()
 }
 
 // statesOf returns the state of each lane: the largest part of the first series that has any. holders has the lanes

@@ -50,19 +50,31 @@ func (r remark) importance() int {
 	return map[cell.Ink]int{cell.Bad: 2, cell.Warn: 1, cell.Good: -1, cell.Dim: -2}[r.ink]
 }
 
+// The columns between two remarks, and for the count of those that do not fit.
+const remarkGap, counterWidth = 3, len(" +9")
+
+// drawRemarksRight draws remarks at the right end of a line, where they do not look like a part of a timeline.
+func drawRemarksRight(r cell.Region, all []remark) {
+	width := -remarkGap
+	for _, note := range all {
+		width += cell.Width(cell.Sanitize(note.text)) + remarkGap
+	}
+	width = min(width, r.W)
+	drawRemarks(r.Sub(r.W-width, 0, width, 1), all)
+}
+
 // drawRemarks draws the most important remarks first. It counts those for which there is no room.
 func drawRemarks(r cell.Region, all []remark) {
-	const gap, counter = 3, len(" +9")
 	slices.SortStableFunc(all, func(a, b remark) int { return b.importance() - a.importance() })
 	x, y := 0, 0
 	for i, note := range all {
 		text := cell.Sanitize(note.text)
-		if x > 0 && x+cell.Width(text) > r.W-counter && y+1 < r.H {
+		if x > 0 && x+cell.Width(text) > r.W-counterWidth && y+1 < r.H {
 			x, y = 0, y+1
 		}
 		room := r.W - x
 		if i+1 < len(all) && y+1 == r.H {
-			room -= counter
+			room -= counterWidth
 		}
 		if x > 0 && cell.Width(text) > room {
 			r.Right(r.W, y, fmt.Sprintf("+%d", len(all)-i), cell.In(note.ink), r.W)
@@ -72,6 +84,6 @@ func drawRemarks(r cell.Region, all []remark) {
 		if fill, _ := utf8.DecodeRuneInString(text); used > 1 && (look{fill: fill}).solid() {
 			r.Set(x, y, fill, look{note.ink, fill}.style())
 		}
-		x += used + gap
+		x += used + remarkGap
 	}
 }

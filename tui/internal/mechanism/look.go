@@ -35,7 +35,9 @@ func (l look) style() cell.Style {
 func (l look) thin() look {
 	switch {
 	case l == idle:
-		l.fill = '─'
+		l = look{cell.Faint, '─'}
+	case l == toneLooks["good"]:
+		l = look{timeline.Quiet, '━'}
 	case !l.solid() || l.severity() > 0:
 	case l.fill == namedFill:
 		l.fill = thinNamedFill

@@ -103,7 +103,7 @@ func (v *View) blockOf(t timed, remarks []remark) timeline.Block {
 	b.Rows, b.NameWidth = max(b.Rows, len(t.names)), t.nameWidth()
 	b.Draw = func(r cell.Region, g timeline.Grid) func(cell.Region) {
 		all := slices.Concat(t.draw(r, g), remarks)
-		return func(r cell.Region) { drawRemarks(r, all) }
+		return func(r cell.Region) { drawRemarksRight(r, all) }
 	}
 	return b
 }

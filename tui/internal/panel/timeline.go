@@ -45,14 +45,18 @@ func (t Timeline) Draw(r cell.Region) {
 	f, since := t.Lab.Feed, t.since()
 	plan := t.plan(func(v *mechanism.View) timeline.Block { return v.Block(f.Shown(), since) })
 	sheet := timeline.Sheet{Axis: t.axis(), Faults: f.History.Faults, Control: t.controlCurves()}
-	sheet.Blocks = plan.Blocks(r.H)
+	sheet.Blocks, sheet.Calm = plan.Blocks(r.H), t.outcome().Calm
 	sheet.Draw(r)
+}
+
+func (t Timeline) outcome() timeline.Outcome {
+	f := t.Lab.Feed
+	return timeline.Outcome{Snapshot: f.Snapshot, History: f.History, Tracker: f.Outcome}
 }
 
 // plan returns the blocks. Like a view, a declared figure could give an answer away.
 func (t Timeline) plan(blockOf func(*mechanism.View) timeline.Block) (p timeline.Plan) {
-	f := t.Lab.Feed
-	users := timeline.Outcome{Snapshot: f.Snapshot, History: f.History, Tracker: f.Outcome}
+	users := t.outcome()
 	if !t.Lab.ViewsWithheld() {
 		p.Outcome = users.Figures()
 		for _, v := range t.Views {

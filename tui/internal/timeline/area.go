@@ -68,11 +68,20 @@ func (c Chart) drawColumn(field cell.Region, x int, col column) {
 		above, _ := c.inkAt(col, max(end, 8*line+(end%8+8)/2), field.H)
 		field.Set(x, bottom-line, '▁'+rune(end%8-1), cell.In(ink).On(above))
 	}
+}
 
+// drawClipped marks each run of columns that are higher than the scale.
+func (c Chart) drawClipped(field cell.Region, columns []column) {
 	const tolerance = 1.1
-	if col.total() > tolerance*c.Top {
-		ink, _ := c.inkAt(col, 8*bottom, field.H)
-		field.Set(x, 0, '↑', over(ink))
+	for x := 0; x < len(columns); x++ {
+		from := x
+		for x < len(columns) && columns[x].total() > tolerance*c.Top {
+			x++
+		}
+		if x > from {
+			middle := (from + x - 1) / 2
+			c.mark(field, middle, field.H-1, '↑', columns[middle])
+		}
 	}
 }
 
@@ -87,14 +96,16 @@ func over(area cell.Ink) cell.Style {
 	return cell.In(cell.Plain).On(area)
 }
 
-// mark draws a character of a line in front of a column. Where it would hide the edge of an area, only every second
-// column gets it.
+// hidesEdge reports whether a mark in a line would change the height of an area visibly, or hide trouble.
+func (c Chart) hidesEdge(col column, line, lines int) bool {
+	const slight = 2
+	ink, end := c.inkAt(col, 8*line, lines)
+	filled := end - 8*line
+	return end > 0 && filled < 8-slight && (filled > slight || ink != Quiet)
+}
+
+// mark draws a character in front of a column.
 func (c Chart) mark(field cell.Region, x, line int, symbol rune, col column) {
-	_, end := c.inkAt(col, 8*line, field.H)
-	isEdge := end > 0 && end < 8*(line+1)
-	if isEdge && x%2 == 0 {
-		return
-	}
 	ink, _ := c.inkAt(col, 8*line+4, field.H)
 	field.Set(x, field.H-1-line, symbol, over(ink))
 }
@@ -113,7 +124,7 @@ func (c Chart) drawLimit(field cell.Region, columns []column) {
 	}
 
 	for x, col := range columns {
-		if _, end := c.inkAt(col, 8*line, field.H); end == 0 || end >= 8*(line+1) {
+		if _, end := c.inkAt(col, 8*line, field.H); end == 0 || end >= 8*line+7 {
 			c.mark(field, x, line, '╌', col)
 		}
 	}

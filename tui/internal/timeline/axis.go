@@ -50,6 +50,8 @@ type Grid struct {
 
 	Left, Width int
 	Control     Control
+	// Calm is that of the Sheet.
+	Calm func(time.Time) bool
 }
 
 // column returns the column of a time, which is negative before the axis begins. Columns cover fixed times, so that a

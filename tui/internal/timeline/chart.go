@@ -85,6 +85,7 @@ func (c Chart) Draw(r cell.Region, g Grid) {
 		c.drawColumn(field, x, col)
 	}
 	c.drawLimit(field, columns)
+	c.drawClipped(field, columns)
 	for x, value := range control {
 		c.drawControl(field, x, value, columns[x], g.Control)
 	}

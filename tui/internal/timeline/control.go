@@ -92,6 +92,17 @@ func (c Chart) drawControl(field cell.Region, x int, value float64, col column, 
 		return
 	}
 
+	// A cell holds either a dot or the edge of an area, so the dot moves to the next cell on its side of the edge.
 	height = max(height-1, 0)
-	c.mark(field, x, height/8, control.dots(height%8), col)
+	if line := height / 8; c.hidesEdge(col, line, field.H) {
+		_, edge := c.inkAt(col, 8*line, field.H)
+		if height >= edge {
+			height = 8 * (line + 1)
+		} else {
+			height = 8*line - 1
+		}
+	}
+	if height >= 0 && height < 8*field.H && !c.hidesEdge(col, height/8, field.H) {
+		c.mark(field, x, height/8, control.dots(height%8), col)
+	}
 }

@@ -42,6 +42,14 @@ func (o Outcome) intervals(g Grid) int {
 	return len(o.History.Times) - first
 }
 
+// Calm reports whether no fault was active at the time of a Snapshot, and users were known to fare well.
+func (o Outcome) Calm(t time.Time) bool {
+	at, _ := slices.BinarySearchFunc(o.History.Times, t, time.Time.Compare)
+	states := o.Tracker.States(len(o.History.Times) - at)
+	isActive := func(f history.Span) bool { return !t.Before(f.Start) && (f.End.IsZero() || t.Before(f.End)) }
+	return len(states) > 0 && states[0] == outcome.Good && !slices.ContainsFunc(o.History.Faults, isActive)
+}
+
 // Figures returns a block for each figure that the lab declares.
 func (o Outcome) Figures() (all []Block) {
 	for _, f := range o.Tracker.Figures() {
@@ -156,19 +164,20 @@ func (o Outcome) Latency() Block { return block(latencyName, tallestChart/2, o.l
 
 func (o Outcome) latency(g Grid) Chart {
 	u := o.History.Users(o.intervals(g), o.Tracker.Counts)
+	const harmless = 0.02 // seconds
 	slow, low := o.Tracker.Slow(len(u.Times)), lowest(u.P99)
 	ink := func(i int) cell.Ink {
 		// The verdict covers a longer period than one interval, so it can outlast the trouble.
 		at := i + len(slow) - len(u.Times)
-		if at >= 0 && slow[at] && (u.P99[i] > 2*low || !slices.Contains(slow, false)) {
+		if at >= 0 && slow[at] && u.P99[i] > harmless && (u.P99[i] > 2*low || !slices.Contains(slow, false)) {
 			return cell.Warn
 		}
 		return Quiet
 	}
 	c := Chart{Times: u.Times, Layers: []Layer{{u.P99, ink}}, Format: numfmt.Seconds, Control: g.Control.latency}
 
-	// A steady latency stays in the lower half, where it looks as harmless as it is.
-	c.Top = timeplot.Nice(max(g.Peak(Series{u.Times, u.P99}), g.ControlPeak(c.Control), 2*low))
+	// A steady latency stays near the bottom, where it looks as harmless as it is.
+	c.Top = timeplot.Nice(max(g.Peak(Series{u.Times, u.P99}), g.ControlPeak(c.Control), 3*low, harmless/2))
 	if low == 0 && len(c.Control.Times) == 0 {
 		c.Top = 0
 	}

@@ -3,6 +3,8 @@
 package timeline
 
 import (
+	"time"
+
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/tui/history"
 )
@@ -36,6 +38,8 @@ type Sheet struct {
 	Faults  []history.Span
 	Blocks  []Block
 	Control Control
+	// Calm reports whether all was well at a time, so that nothing needs a warning. It is nil if that is unknown.
+	Calm func(time.Time) bool
 	// Compact writes the names of the faults into the line of the axis, instead of a line of their own at the top.
 	Compact bool
 }
@@ -86,7 +90,7 @@ func (s Sheet) drawBlocks(r cell.Region, g Grid, y int) {
 		remarks := b.Draw(r.Sub(0, y+b.height()-b.Lines, r.W, b.Lines), g)
 		switch {
 		case b.Titled:
-			x := max(r.Text(0, y, b.Title, cell.In(cell.Dim).With(cell.Italic), r.W)+3, g.Left)
+			x := r.Text(0, y, b.Title, cell.In(cell.Dim), r.W) + 3
 			if remarks != nil {
 				remarks(r.Sub(x, y, r.W-x, 1))
 			}
@@ -106,5 +110,5 @@ func (s Sheet) grid(width int) Grid {
 		}
 	}
 	right := min(max(width/6, 18), 26, width/3)
-	return Grid{Axis: s.Axis, Control: s.Control, Left: left, Width: max(width-left-right, 1)}
+	return Grid{Axis: s.Axis, Control: s.Control, Calm: s.Calm, Left: left, Width: max(width-left-right, 1)}
 }

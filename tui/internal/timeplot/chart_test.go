@@ -39,10 +39,11 @@ func TestALineHasNoGapsBetweenNeighbours(t *testing.T) {
 
 func TestBandsAreMarkedByMoreThanColour(t *testing.T) {
 	got := draw(20, 3, func(r cell.Region) {
-		timeplot.Plot{Lines: []timeplot.Line{{Values: make([]float64, 20)}}, Max: 1, Samples: 20, Bands: []timeplot.Band{{From: 5, To: 12, Text: "kill"}}}.Draw(r)
+		timeplot.Plot{Lines: []timeplot.Line{{Values: make([]float64, 20)}}, Max: 1, Samples: 20, Headed: true,
+			Bands: []timeplot.Band{{From: 5, To: 12, Text: "kill"}}}.Draw(r)
 	})
 	lines := strings.Split(got, "\n")
-	require.Equal(t, "     kill  ┊", lines[0])
+	require.Equal(t, "     kill", lines[0])
 	require.Equal(t, "     ┊     ┊", lines[1])
 }
 

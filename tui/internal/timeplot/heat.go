@@ -61,7 +61,6 @@ func (h Heat) Draw(r cell.Region) {
 			}
 		}
 	}
-	plot.names(field)
 }
 
 // fine draws two shades in one cell.

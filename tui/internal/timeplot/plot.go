@@ -16,15 +16,14 @@ type Line struct {
 	Fill cell.Style
 	// Mark is the character for the series if braille is not available; 0 means '*'.
 	Mark rune
-	// Solid draws columns of blocks in Style if braille is available. Series in front of each other differ only in colour:
-	// Fill is that of the series behind.
-	Solid bool
 }
 
 // Band highlights a period of a plot, from the value at From up to, but not including, the one at To.
 type Band struct {
 	From, To int
 	Text     string
+	// Ended is set for a fault that is over.
+	Ended bool
 }
 
 // Level is a horizontal line with a label, behind the series of a plot.
@@ -47,6 +46,8 @@ type Plot struct {
 	// Format formats the numbers of the scale; nil hides the scale.
 	Format  func(float64) string
 	Braille bool
+	// Headed keeps the top row for the names of the bands. A plot with a Level has them in its emptiest row instead.
+	Headed bool
 }
 
 // axisWidth is the number of columns for the scale.
@@ -76,6 +77,12 @@ func (p Plot) perRow() int {
 
 // Draw draws the plot.
 func (p Plot) Draw(r cell.Region) {
+	if p.Headed {
+		width := p.Columns(r.W) / p.perCell()
+		p.names(r.Sub(r.W-width, 0, width, 1))
+		r = r.Sub(0, 1, r.W, r.H-1)
+	}
+
 	low, high := p.scale(r)
 	field := r
 	if p.Format != nil {
@@ -93,14 +100,9 @@ func (p Plot) Draw(r cell.Region) {
 		field.Text(0, row, strings.Repeat("─", field.W), p.Level.Style, field.W)
 	}
 	for _, l := range p.Lines {
-		if l.Solid && p.Braille {
-			p.solid(field, l, low, high)
-		} else {
-			p.line(field, l, low, high)
-		}
+		p.line(field, l, low, high)
 	}
 	if p.Level == nil {
-		p.names(field)
 		return
 	}
 	p.names(field.Sub(0, emptiestRow(field), field.W, 1))
@@ -143,7 +145,7 @@ func (p Plot) scale(r cell.Region) (low, high float64) {
 	}
 	if !p.Log {
 		if p.Max == 0 {
-			high = Nice(high * 1.2) // room for the names of bands
+			high = Nice(high * 1.1)
 		}
 		return 0, high
 	}
@@ -214,54 +216,47 @@ func (p Plot) bands(field cell.Region) {
 		if to <= 0 {
 			continue
 		}
-		field.Tint(max(from, 0), 0, min(to, field.W)-max(from, 0), field.H, cell.Band)
+		background, ink := b.inks()
+		field.Tint(max(from, 0), 0, min(to, field.W)-max(from, 0), field.H, background)
 		for y := range field.H {
 			if from >= 0 {
-				field.Set(from, y, '┊', cell.In(cell.Bad))
+				field.Set(from, y, '┊', cell.In(ink))
 			}
 			if b.To < p.Samples {
-				field.Set(to-1, y, '┊', cell.In(cell.Bad))
+				field.Set(to-1, y, '┊', cell.In(ink))
 			}
 		}
 	}
 }
 
-// names writes the names of the bands into the top row, if there is room.
+// inks returns the colours of a band and of its name. Only an active fault has strong ones.
+func (b Band) inks() (background, ink cell.Ink) {
+	if b.Ended {
+		return cell.Shadow, cell.Dim
+	}
+	return cell.Band, cell.Bad
+}
+
+// names writes the name of each band into the top row, at the band's start. One that does not fit there loses words
+// from its end.
 func (p Plot) names(field cell.Region) {
 	used := -1
 	for _, b := range p.Bands {
 		from, to := p.columns(field, b)
 		from = max(from, 0, used+1)
-		if to <= from || b.Text == "" {
+		words := strings.Fields(b.Text)
+		if to <= from || len(words) == 0 {
 			continue
 		}
-		text := b.Text
-		if words := strings.Fields(text); len(words) > 2 && cell.Width(text) > field.W-max(used+1, 0) {
-			text = words[0] + " " + words[1] // its symbol and its kind
-		}
-		w := cell.Width(text)
-		if from+w > field.W {
-			from = max(field.W-w, used+1)
-		}
-		n := field.Text(from, 0, text, cell.In(cell.Bad).With(cell.Bold), field.W-from)
-		used = from + n
-	}
-}
 
-// solid draws every second value as a column, because a cell has room for two.
-func (p Plot) solid(field cell.Region, l Line, low, high float64) {
-	for x, i := field.W-1, len(l.Values)-1; x >= 0 && i >= 0; x, i = x-1, i-2 {
-		if !(l.Values[i] > 0) {
-			continue
+		if b.Ended {
+			words = append(words, "ended")
 		}
-		eighths := max(int(math.Round(min(p.level(l.Values[i], low, high), 1)*float64(field.H*8))), 1)
-		for y := field.H - 1; eighths > 0; y, eighths = y-1, eighths-8 {
-			style := l.Style
-			if field.Rune(x, y) == '█' {
-				style.BG = l.Fill.FG
-			}
-			field.Set(x, y, blocks[min(eighths, 8)-1], style)
+		for len(words) > 1 && cell.Width(strings.Join(words, " ")) > field.W-from {
+			words = words[:len(words)-1]
 		}
+		_, ink := b.inks()
+		used = from + field.Text(from, 0, strings.Join(words, " "), cell.In(ink).With(cell.Bold), field.W-from)
 	}
 }
 
