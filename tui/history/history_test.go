@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/history"
 	"github.com/ddsctl/ddsctl/tui/internal/synth"
 )
@@ -59,4 +60,34 @@ func TestMemoryIsBounded(t *testing.T) {
 	require.LessOrEqual(t, len(h.Times), 2*history.Keep)
 	require.LessOrEqual(t, len(h.Workloads["kv"].Histograms), 2*history.Keep)
 	require.Len(t, h.Nodes["client"].CPU.Last(history.Keep), history.Keep)
+}
+
+func TestTheLatencyIsThatOfEachInterval(t *testing.T) {
+	h := history.New()
+	repaired := telemetry.Traffic{Workload: "kv", Latency: telemetry.Latency{P99: 0.03}}
+	repaired.Steady = &telemetry.Steady{Latency: telemetry.Latency{P99: 0.4}}
+	h.Add(telemetry.Snapshot{Time: start, Traffic: []telemetry.Traffic{repaired}})
+	require.Equal(t, []float64{0.03}, h.Workloads["kv"].P99.Last(1))
+}
+
+func TestAFaultThatOutlastsAGapIsStillActive(t *testing.T) {
+	lab, h := synth.New(synth.ShardedRedis(), 1, start), history.New()
+	lab.Kill("redis-2")
+	h.Add(lab.Next())
+	h.Add(telemetry.Snapshot{Time: lab.Next().Time})
+	h.Add(lab.Next())
+	require.True(t, h.Bands(3)[0].Active)
+}
+
+func TestUsersAreThoseOfTheWorkloadsThatCount(t *testing.T) {
+	h := history.New()
+	h.Add(telemetry.Snapshot{Time: start})
+	h.Add(telemetry.Snapshot{Time: start.Add(time.Second), Traffic: []telemetry.Traffic{
+		{Workload: "buyers", Achieved: 10, Succeeded: 8}, {Workload: "greedy", Achieved: 500},
+		{Workload: "visitors", Achieved: 5, Succeeded: 5},
+	}})
+
+	users := h.Users(2, func(workload string) bool { return workload != "greedy" })
+	require.True(t, math.IsNaN(users.Served[0]), "nothing was measured")
+	require.Equal(t, []float64{13, 2}, []float64{users.Served[1], users.Failed[1]})
 }

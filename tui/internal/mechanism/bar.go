@@ -93,6 +93,9 @@ func drawName(r cell.Region, y, width int, name string, ink cell.Ink) {
 	}
 }
 
+// moreRows begins the remark about rows that were left out, which matters even if they are healthy.
+const moreRows = "and "
+
 // fitRows returns the rows for which there is room, and a remark about the others. It keeps those with the highest
 // severity.
 func fitRows[Row any](rows []Row, room int, severity func(Row) int) ([]Row, []remark) {
@@ -100,6 +103,7 @@ func fitRows[Row any](rows []Row, room int, severity func(Row) int) ([]Row, []re
 		return rows, nil
 	}
 	rows, left, failing := slices.Clone(rows), len(rows)-room, 0
+	ink := cell.Dim
 	for range left {
 		least := len(rows) - 1
 		for i, row := range slices.Backward(rows) {
@@ -110,13 +114,16 @@ func fitRows[Row any](rows []Row, room int, severity func(Row) int) ([]Row, []re
 		if severity(rows[least]) == severe {
 			failing++
 		}
+		if severity(rows[least]) > 0 {
+			ink = cell.Warn
+		}
 		rows = slices.Delete(rows, least, least+1)
 	}
-	text := "and " + numfmt.ExactCount(float64(left)) + " more"
+	text := moreRows + numfmt.ExactCount(float64(left)) + " more"
 	if failing > 0 {
 		return rows, []remark{{text + ", " + numfmt.ExactCount(float64(failing)) + " with failures", cell.Bad}}
 	}
-	return rows, []remark{{text, cell.Warn}}
+	return rows, []remark{{text, ink}}
 }
 
 // withUnit formats a value in a unit that a lab has declared.

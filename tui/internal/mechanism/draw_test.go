@@ -82,3 +82,14 @@ func TestCellsCountThingsWithoutKeys(t *testing.T) {
 	assert.Regexp(t, ` 500$`, lines[0])
 	assert.Contains(t, lines[2], "several items per cell")
 }
+
+func TestTroubleThatIsOverHasNoStrongColour(t *testing.T) {
+	declared := format.View{Widget: format.WidgetShares, Tones: map[string]string{"lost": "bad", "kept": "good"},
+		Series: []format.Series{{Value: "stat:keys", Part: "{node}"}}}
+	snapshots := run(30, func(second int, s *telemetry.Snapshot) {
+		s.Nodes = []telemetry.Node{node("kept", "keys", 42), node("lost", "keys", float64(58*(1-second/15)))}
+	})
+
+	assert.Equal(t, cell.Bad, styleOf(t, canvasOf(New(declared).At(snapshots[:10]), 3), "lost 58 %").FG)
+	assert.Equal(t, cell.Dim, styleOf(t, canvasOf(New(declared).At(snapshots), 3), "lost 58 %").FG)
+}

@@ -47,6 +47,9 @@ func (k *legend) remarks() []remark {
 
 // importance orders remarks: failures, warnings, colours that need a name, what is good, and the rest.
 func (r remark) importance() int {
+	if r.ink == cell.Dim && strings.HasPrefix(r.text, moreRows) {
+		return 1
+	}
 	return map[cell.Ink]int{cell.Bad: 2, cell.Warn: 1, cell.Good: -1, cell.Dim: -2}[r.ink]
 }
 
@@ -61,6 +64,18 @@ func drawRemarksRight(r cell.Region, all []remark) {
 	}
 	width = min(width, r.W)
 	drawRemarks(r.Sub(r.W-width, 0, width, 1), all)
+}
+
+// drawBriefly draws the remarks that are words alone, as far as they fit whole.
+func drawBriefly(r cell.Region, all []remark) {
+	slices.SortStableFunc(all, func(a, b remark) int { return b.importance() - a.importance() })
+	x := 0
+	for _, note := range all {
+		first, _ := utf8.DecodeRuneInString(note.text)
+		if text := cell.Sanitize(note.text); first < utf8.RuneSelf && x+cell.Width(text) <= r.W {
+			x += r.Text(x, 0, text, cell.In(note.ink), r.W-x) + remarkGap
+		}
+	}
 }
 
 // drawRemarks draws the most important remarks first. It counts those for which there is no room.

@@ -65,7 +65,7 @@ func (v *View) alone(past history) Picture {
 		if b.Lines > rows {
 			b.Lines -= b.Lines % rows
 		}
-		b.Draw = func(r cell.Region, g timeline.Grid) func(cell.Region) {
+		b.Draw = func(r cell.Region, g timeline.Grid) timeline.Remarks {
 			remarks = t.draw(r, g)
 			return nil
 		}
@@ -101,9 +101,15 @@ func (v *View) Block(snapshots []telemetry.Snapshot, from time.Time) timeline.Bl
 func (v *View) blockOf(t timed, remarks []remark) timeline.Block {
 	b := v.Outline(nil)
 	b.Rows, b.NameWidth = max(b.Rows, len(t.names)), t.nameWidth()
-	b.Draw = func(r cell.Region, g timeline.Grid) func(cell.Region) {
+	b.Draw = func(r cell.Region, g timeline.Grid) timeline.Remarks {
 		all := slices.Concat(t.draw(r, g), remarks)
-		return func(r cell.Region) { drawRemarksRight(r, all) }
+		return func(line cell.Region, borrowed bool) {
+			if borrowed {
+				drawBriefly(line, all)
+			} else {
+				drawRemarksRight(line, all)
+			}
+		}
 	}
 	return b
 }

@@ -104,19 +104,28 @@ func (b band) names() []string {
 		whole = append(whole, strings.TrimSpace(f.Kind+" "+f.Target+" "+size))
 		aimed = append(aimed, f.Kind+" "+f.Target)
 		sized = append(sized, strings.TrimSpace(f.Kind+" "+size))
-		kinds = append(kinds, f.Kind)
+		kinds = append(kinds, noun(f))
 	}
 
 	var names []string
-	for _, words := range [][]string{whole, sized, aimed, kinds} {
-		if name := cell.Sanitize(strings.Join(words, ", ")); name != strings.Join(kinds, ", ") {
-			names = append(names, name)
+	for _, words := range [][]string{whole, sized, aimed} {
+		name := strings.Join(words, ", ")
+		if name != strings.Join(kinds, ", ") { // without a size, the target says more
+			names = append(names, cell.Sanitize(name))
 		}
 	}
 	if len(kinds) > 1 {
 		return append(names, cell.Sanitize(strings.Join(kinds, ", ")), strconv.Itoa(len(kinds))+" faults")
 	}
 	return append(names, cell.Sanitize(kinds[0]))
+}
+
+// noun returns the shortest name of a fault. The word "request" alone would mean one request.
+func noun(f history.Span) string {
+	if fault.TraitsOf(f.Kind).Scope == fault.ScopeRequests {
+		return f.Kind + " fault"
+	}
+	return f.Kind
 }
 
 // endings returns the ways to label the end of a band. A restart has none: it ends by itself when the process runs,
@@ -128,10 +137,8 @@ func (b band) endings() []string {
 		return nil
 	case len(b.faults) > 1:
 		return []string{"ended"}
-	case fault.TraitsOf(b.faults[0].Kind).Scope == fault.ScopeRequests: // "request ended" would mean one request
-		return []string{"fault ended", "ended"}
 	}
-	return []string{cell.Sanitize(b.faults[lasting].Kind) + " ended", "ended"}
+	return []string{cell.Sanitize(noun(b.faults[lasting])) + " ended", "ended"}
 }
 
 // drawNames writes the name of each band at its start, and labels its end. The row r begins where the axis does.

@@ -41,6 +41,8 @@ func solid(values []float64, ink cell.Ink) Layer {
 type Figure struct {
 	Text string
 	Ink  cell.Ink
+	// Short replaces a Text that does not fit. It may be "".
+	Short string
 	// Aside follows the text, in a quiet colour.
 	Aside string
 	// Area is the colour of the layer that the figure explains, or Plain.
@@ -110,6 +112,9 @@ func (c Chart) drawScale(r cell.Region, g Grid, nameWidth int) {
 func drawFigures(r cell.Region, figures []Figure) {
 	for y, f := range figures[:min(len(figures), max(r.H, 0))] {
 		x, style := 0, cell.In(f.Ink)
+		if cell.Width(f.Text) > r.W && f.Short != "" {
+			f.Text = f.Short
+		}
 		if f.Area != cell.Plain && cell.Width(f.Text)+2 <= r.W {
 			r.Set(0, y, pattern(f.Area), cell.In(f.Area).With(cell.Bar))
 			x = 2

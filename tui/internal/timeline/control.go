@@ -3,6 +3,7 @@ package timeline
 import (
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
@@ -43,8 +44,13 @@ func (c Control) Legend(a Axis) string {
 	if len(times) == 0 || times[0].After(then.Now) || times[len(times)-1].Before(then.start()) {
 		return ""
 	}
-	mark := string(c.dots(5))
-	return mark + mark + mark + " control: " + cell.Sanitize(c.Name)
+	return strings.Repeat(c.mark(), 3) + " control: " + cell.Sanitize(c.Name)
+}
+
+// mark stands for the control's lines in a legend.
+func (c Control) mark() string {
+	const middle = 4
+	return string(c.dots(middle))
 }
 
 // dots returns the piece of a line at a height within a cell.

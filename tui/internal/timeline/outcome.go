@@ -27,7 +27,7 @@ const requestsName, latencyName = "requests", "latency"
 const headroom = 1.1
 
 func block(name string, tallest int, chart func(Grid) Chart) Block {
-	draw := func(r cell.Region, g Grid) func(cell.Region) {
+	draw := func(r cell.Region, g Grid) Remarks {
 		c := chart(g)
 		c.Name = name
 		c.Draw(r, g)
@@ -121,7 +121,9 @@ func (o Outcome) requests(g Grid) Chart {
 		c.Top = nice(top, "/s")
 	}
 	if control > 0 {
-		c.Now = append(c.Now, Figure{Text: string(g.Control.dots(5)) + " control: failed", Ink: cell.Dim})
+		mark := g.Control.mark()
+		legend := Figure{Text: mark + " control's failures", Short: mark + " control fails", Ink: cell.Dim}
+		c.Now = append(c.Now, legend)
 	}
 	return c
 }
@@ -187,7 +189,7 @@ func (o Outcome) latency(g Grid) Chart {
 		c.Now = []Figure{{Text: "p99 " + numfmt.Seconds(r.P99), Ink: cell.Warn, Aside: ", slow"}}
 	case r.P99 > 0:
 		c.Now = []Figure{{Text: "p99 " + numfmt.Seconds(r.P99)}}
-	case r.State != outcome.Unmeasured:
+	case r.State.Troubled() && (r.Rate == 0 || r.Failed == 1):
 		c.Now = []Figure{{Text: "none served", Ink: cell.Dim}}
 	default:
 		c.Now = []Figure{{Text: outcome.NotMeasured, Ink: cell.Dim}}

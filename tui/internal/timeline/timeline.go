@@ -17,13 +17,17 @@ type Block struct {
 	NameWidth int
 	// Title is shown in a line above the rows if there is room. Only views have one.
 	Title string
-	// Draw draws as many rows as fit. It returns a function that draws the remarks about them, or nil.
-	Draw func(r cell.Region, g Grid) (remarks func(cell.Region))
+	// Draw draws as many rows as fit, and returns the remarks about them, or nil.
+	Draw func(r cell.Region, g Grid) Remarks
 
 	// Lines is the height that the rows get, and Titled is set if they also get the line for the title.
 	Lines  int
 	Titled bool
 }
+
+// Remarks draws what a block has to add to its rows into one line. If that is borrowed from the names of the faults,
+// it leaves out the legend.
+type Remarks func(line cell.Region, borrowed bool)
 
 func (b Block) height() int {
 	if b.Titled {
@@ -92,10 +96,10 @@ func (s Sheet) drawBlocks(r cell.Region, g Grid, y int) {
 		case b.Titled:
 			x := r.Text(0, y, b.Title, cell.In(cell.Dim), r.W) + 3
 			if remarks != nil {
-				remarks(r.Sub(x, y, r.W-x, 1))
+				remarks(r.Sub(x, y, r.W-x, 1), false)
 			}
 		case remarks != nil && spare.H > 0 && isEmpty(spare, 0, spare.W):
-			remarks(spare)
+			remarks(spare, true)
 		}
 		y += b.height()
 	}
