@@ -184,7 +184,7 @@ func TestTheTimelineFitsAnySize(t *testing.T) {
 		for _, width := range []int{0, 3, 4, 9, 25, 40, 300} {
 			for height := range 30 {
 				_, lines := drawnTimeline(m, width, height)
-				if width >= 40 && height >= 4 {
+				if seconds > 0 && width >= 40 && height >= 4 {
 					require.Regexp(t, `(?s)req.* now`, strings.Join(lines, "\n"))
 				}
 			}

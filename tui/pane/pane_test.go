@@ -38,7 +38,7 @@ func draw(w, h int, f func(cell.Region)) string {
 func TestTrafficSaysWhatWasAskedAndWhatWasGot(t *testing.T) {
 	lab, d := watched(synth.ShardedRedis(), 40)
 	lab.Kill("redis-2")
-	for range 10 {
+	for range 20 {
 		d.Snapshot = lab.Next()
 		d.History.Add(d.Snapshot)
 	}

@@ -17,7 +17,7 @@ var (
 	// ofUsers matches a series that counts what users get: their responses, or all the calls of one node.
 	ofUsers      = regexp.MustCompile(`^(succeeded|answered|outcomes\{from=[a-z]+, outcome=ok\})`)
 	workloadsOf  = regexp.MustCompile(`workload(!?)=([^,}]+)`)
-	healthyPiece = regexp.MustCompile(`█|▓|▇|░`)
+	healthyPiece = regexp.MustCompile(`━|═|─`)
 )
 
 // panel returns the rows inside the panel with a title, or nil if the screen has none.
@@ -142,7 +142,7 @@ func (f *frame) rowAgrees(v format.View, drawn string, workloads []string) bool 
 
 var (
 	resultOfBar = regexp.MustCompile(` [\d.]+k?/s( [↑↓].*)?$`)
-	failedPiece = regexp.MustCompile(`(▚|failed|get an error)[^█▓▇░▒]*`)
+	failedPiece = regexp.MustCompile(`(▚|failed|get an error)[^━═─▒]*`)
 )
 
 func headerAgreesWithClient(_ try, f frame) bool {

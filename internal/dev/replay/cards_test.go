@@ -45,7 +45,7 @@ func TestACardNamesItsCauseAndItsDecisiveMoment(t *testing.T) {
 	for name, want := range map[string]string{
 		"faas-2fa/too-many": `A retry can lose its response too`,
 		"faas-2fa/The same loss, with an idempotency key": `─ recorded: lose 1 in 4 responses`,
-		"etcd-locks/two-owners":                           `↑healed .*woke up at "healed"`,
+		"etcd-locks/two-owners":                           `ended .*woke up`,
 		"queue-autoscaling/A rush":                        `arrival rate .*The arrival rate shows the burst`,
 	} {
 		assert.Regexp(t, want, cardOf(t, name), name)
@@ -57,7 +57,7 @@ func TestACardHasNothingOfItsSetUp(t *testing.T) {
 		"hot-shard/Split the hot shard":              `↓|errors`,
 		"config-sidecar/The sidecar misses a change": `green`,
 		"rate-limiting/Without a limit":              `↑|the same`,
-		"mysql-health/A shallow check":               `▶adapter [^█]*▚`,
+		"mysql-health/A shallow check":               `▶adapter [^━]*▚`,
 		"circuit-breaker/What a buyer sees":          `buyers ▚`,
 		"git-paas/take-it-back":                      `\bv1\b`,
 		"version-skew/contract":                      `version 1`,

@@ -19,7 +19,7 @@ import (
 
 var (
 	// filled matches a piece of a bar, a lane or a cell.
-	filled = regexp.MustCompile(`[▁-█░▒▓▚■━]`)
+	filled = regexp.MustCompile(`[▁-█░▒▓▚■━═]`)
 	// unmeasured matches a row or a remark without data, and captures its name.
 	unmeasured = regexp.MustCompile(`(?m)(?:^[│▶ ]+([\w-]+) .*|([\w-]+): )no data`)
 )

@@ -94,7 +94,7 @@ func TestLanesAgreeWithTheVaultsLogOfOwners(t *testing.T) {
 		owners := regexp.MustCompile(`(?m)^contender-\d`).FindAllString(log, -1)
 		require.NotEmpty(t, owners)
 		for _, owner := range owners {
-			assert.Regexp(t, `│ `+owner+` .*(█|▚)`, screen)
+			assert.Regexp(t, `│ `+owner+` .*(━|▚)`, screen)
 		}
 	}
 }
@@ -108,7 +108,7 @@ func TestLevelsAgreeWithTheQueuesOwnCounts(t *testing.T) {
 	screen := p.screen(t, at.Add(time.Second))
 	for _, state := range []string{"done", "dead"} {
 		const inOneSecond = 3 // items that can end between the audit and the Snapshot
-		drawn := numberIn(t, screen, fmt.Sprintf(`│ %s +█+_* +(\d+)`, state))
+		drawn := numberIn(t, screen, fmt.Sprintf(`│ %s +━+_* +(\d+)`, state))
 		assert.InDelta(t, numberIn(t, audit, state+` +(\d+)`), drawn, inOneSecond, state)
 	}
 }
