@@ -110,7 +110,7 @@ func (d *draft) cutAt(layer int) {
 }
 
 // stack lays out each band, and puts the shelf below them.
-func (d *draft) stack(nodes []layout.Node, o layout.Options) layout.Plan {
+func (d *draft) stack(nodes []layout.Node, o layout.Options, z size) layout.Plan {
 	plan := layout.Plan{Boxes: make([]layout.Box, len(nodes)), Routes: make([]layout.Route, len(d.edges))}
 	height := o.Height
 	o.Height = 0
@@ -164,22 +164,22 @@ func (d *draft) stack(nodes []layout.Node, o layout.Options) layout.Plan {
 		return plan
 	}
 	plan.H += o.RowGap
-	if roomy := d.shelve(plan, 3, o.Width); roomy.H <= height {
-		return roomy
-	}
-	return d.shelve(plan, 1, o.Width)
+	return d.shelve(plan, z, o.Width)
 }
 
 // shelve puts the boxes without lines side by side below a plan, brokers first.
-func (d *draft) shelve(plan layout.Plan, rows, width int) layout.Plan {
-	x, column := 0, 0
+func (d *draft) shelve(plan layout.Plan, z size, width int) layout.Plan {
+	x, column, rows := 0, 0, 1
+	if z.shelfBoxes {
+		rows = 3
+	}
 	for _, brokers := range []bool{true, false} {
 		for i, it := range d.items {
 			if it.band != shelf || it.broker != brokers {
 				continue
 			}
 			name := cell.Width(it.members[0].Name)
-			w := min(name+18, max(width/4-1, minFullBox, name+aroundName), width)
+			w := min(name+20, max(width/3-1, minFullBox, name+aroundName), max(width, minFullBox))
 			if x > 0 && x+w > width {
 				x, column, plan.H = 0, 0, plan.H+rows
 			}

@@ -12,13 +12,12 @@ func (it *item) bare() *item {
 		known := telemetry.Node{
 			Name: n.Name, Service: n.Service, Number: n.Number, Kind: n.Kind, Phase: n.Phase, Health: n.Health,
 		}
-		if !n.RoleReported { // who leads can be the question
-			known.Role = n.Role
-		}
+		known.Role = n.label                       // who leads can be the question
 		if n.ExitCode != nil && *n.ExitCode == 0 { // it distinguishes exited from down
 			known.ExitCode = n.ExitCode
 		}
 		b := &node{Node: known, present: n.present, outsider: n.outsider, family: n.family, faults: kinds(n.faults)}
+		b.label = n.label
 		if n.topic != nil {
 			b.topic = &topic{name: n.topic.name, published: -1, lag: -1, neutral: true}
 		}

@@ -60,7 +60,7 @@ func (m *Memory) findCasual() (changed bool) {
 
 	for _, l := range m.links {
 		u := &l.activity
-		u.regular = u.regular || u.usage.total >= steadyTime || len(l.faults) > 0
+		u.regular = u.regular || u.usage.total >= steadyTime
 		casual := !l.declared && !u.regular && callers[l.from] && described[l.to] &&
 			!m.betweenPeers(l) && !ofFurtherReplica(l, families)
 		if casual != u.casual {
@@ -98,6 +98,9 @@ func betweenFamilies(l *link) linkName {
 func (m *Memory) casualReader(n *node, t *topic, received float64) bool {
 	if n.Role == "" || t.services[member{n.Service, true}] || !m.feeds(n.Name, t.node.Name, map[string]bool{}) {
 		return false
+	}
+	if n.Role == "publisher" { // it is declared to do nothing else
+		return true
 	}
 	use := t.readers[n.Service]
 	if received > 0 {

@@ -8,13 +8,14 @@ import (
 	"sort"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/layout"
 )
 
 // A larger window never shows less, because the picture grows in a fixed order, and each step keeps what the earlier
 // ones show:
 //
 //  1. The width goes to whole names, then to the figures on links, then to very long names (essentials).
-//  2. The height goes to boxes, to a row for each caller, to a box for each replica, and to more lines (heights).
+//  2. The height goes to boxes, to a box for each replica, to a row for each caller, and to more lines (heights).
 //  3. The remaining width goes to wider boxes and labels (comforts).
 
 // size is a level of detail.
@@ -33,11 +34,12 @@ type widths struct {
 
 // heights is the part of a size that needs rows.
 type heights struct {
-	height  int  // of a box
-	flat    bool // the frames of machines have no upper and lower edge
-	lists   bool // folded boxes list their nodes
-	ownRows bool // the lines from different services enter a box in different rows
-	loose   int  // how many of the foldable families are unfolded
+	height     int  // of a box
+	flat       bool // the frames of machines have no upper and lower edge
+	lists      bool // folded boxes list their nodes
+	ownRows    bool // the lines from different services enter a box in different rows
+	shelfBoxes bool // the nodes on the shelf have boxes
+	loose      int  // how many of the foldable families are unfolded
 }
 
 // Limits for names, in columns. Up to usualName, they matter more than the figures on links.
@@ -46,11 +48,11 @@ const shortestName, usualName, longestName = 6, 20, 64
 const (
 	minLabel   = 6  // columns for a rate or a latency
 	minBox     = 10 // columns for a rate in a box
-	minFullBox = 12 // columns for the processor usage in a box
-	// maxBoxHeight is the height of the most detailed box: three lines of statistics and a sparkline between its edges.
-	maxBoxHeight = 6
+	minFullBox = 12 // columns for a word with a figure in a box
+	// usualHeight is the height of a box with two lines, and maxBoxHeight that of the most detailed one.
+	usualHeight, maxBoxHeight = 4, 5
 	// maxRowGap is the maximum number of rows between boxes.
-	maxRowGap = 2
+	maxRowGap = 1
 	// smallFamily is the maximum number of nodes of a family that is unfolded before boxes get a second line.
 	smallFamily = 4
 )
@@ -70,14 +72,13 @@ func essentials(longest int) []widths {
 
 // comforts are the steps of the width after the essentials.
 var comforts = []widths{
-	{name: longestName, label: minLabel, box: minFullBox, padded: 16},
-	{name: longestName, label: 7, box: 15, padded: 18},
-	{name: longestName, label: 9, box: 15, padded: 18},
-	{name: longestName, label: 9, box: 18, padded: 22},
-	{name: longestName, label: 9, box: 20, padded: 24},
-	{name: longestName, label: 15, box: 20, padded: 26},
-	{name: longestName, label: 15, box: 22, padded: 30},
-	{name: longestName, label: 23, box: 24, padded: longestName},
+	{name: longestName, label: minLabel, box: 13},
+	{name: longestName, label: 7, box: 14, padded: 14},
+	{name: longestName, label: 9, box: 15, padded: 16},
+	{name: longestName, label: 9, box: 17, padded: 18},
+	{name: longestName, label: 11, box: 17, padded: 22},
+	{name: longestName, label: 13, box: 20, padded: 26},
+	{name: longestName, label: 17, box: 21, padded: longestName},
 }
 
 // withoutLabels are the comforts of a picture that has no room for figures on links. Its boxes show them instead.
@@ -87,12 +88,11 @@ var withoutLabels = []widths{
 
 // zooms are the sizes that the user can choose, from most to least detailed.
 var zooms = []size{
-	{comforts[len(comforts)-1], heights{height: maxBoxHeight, lists: true, ownRows: true}},
-	{comforts[5], heights{height: 5, lists: true, ownRows: true}},
-	{comforts[3], heights{height: 4, lists: true, ownRows: true}},
+	{comforts[len(comforts)-1], heights{height: maxBoxHeight, lists: true, ownRows: true, shelfBoxes: true}},
+	{comforts[3], heights{height: usualHeight, lists: true, ownRows: true, shelfBoxes: true}},
 	{comforts[0], heights{height: 3, lists: true, ownRows: true}},
 	{widths{name: usualName, box: minFullBox}, heights{height: 3}},
-	{comforts[0], heights{height: 1}},
+	{comforts[3], heights{height: 1}},
 	{widths{name: shortestName, box: minBox}, heights{height: 1}},
 }
 
@@ -118,7 +118,8 @@ type planner struct {
 	foldable   []string        // those that are folded if there is too little room, the smallest first
 	essentials []widths
 	heights    []heights
-	folded     int // the number of heights that unfold nothing
+	folded     int // the number of heights that unfold only small families
+	complete   int // the index of the first height at which all boxes and lines of small families are apart
 	drafts     map[draftKey]*draft
 }
 
@@ -129,7 +130,7 @@ type draftKey struct {
 
 // planner returns a planner. forced contains the families that the user has folded or unfolded.
 func (m *Memory) planner(c content, forced map[string]bool) *planner {
-	p := &planner{memory: m, content: c, folds: m.peers(), drafts: map[draftKey]*draft{}}
+	p := &planner{memory: m, content: c, folds: m.crowds(), drafts: map[draftKey]*draft{}}
 	maps.Copy(p.folds, forced)
 	count := map[string]int{}
 	for _, n := range c.nodes {
@@ -147,21 +148,47 @@ func (m *Memory) planner(c content, forced map[string]bool) *planner {
 	}
 	p.essentials = essentials(p.longest)
 
-	step := heights{height: 3, lists: true, ownRows: true}
-	p.heights = []heights{{height: 1}, {height: 3}, {height: 3, lists: true}, step}
-	if slices.ContainsFunc(c.nodes, func(n *node) bool { return n.machine != "" }) {
-		p.heights = slices.Insert(p.heights, 0, heights{height: 1, flat: true})
-	}
-	for step.loose < len(p.foldable) || step.height < maxBoxHeight {
-		if step.loose < len(p.foldable) && (step.height > 3 || count[p.foldable[step.loose]] <= smallFamily) {
-			step.loose++
-		} else {
-			step.height++
-		}
-		p.heights = append(p.heights, step)
-	}
-	p.folded = sort.Search(len(p.heights), func(i int) bool { return p.heights[i].loose > 0 })
+	p.heights = p.steps(count)
+	p.folded = sort.Search(len(p.heights), func(i int) bool {
+		loose := p.heights[i].loose
+		return loose > 0 && count[p.foldable[loose-1]] > smallFamily
+	})
 	return p
+}
+
+// steps returns the steps of the height. count has the sizes of the foldable families.
+func (p *planner) steps(count map[string]int) []heights {
+	steps := []heights{{height: 1}, {height: 3}, {height: 3, lists: true}}
+	if slices.ContainsFunc(p.content.nodes, func(n *node) bool { return n.machine != "" }) {
+		steps = slices.Insert(steps, 0, heights{height: 1, flat: true})
+	}
+
+	step := heights{height: 3, lists: true, shelfBoxes: true}
+	if p.content.topics {
+		steps = append(steps, step)
+	}
+	for step.loose < len(p.foldable) && count[p.foldable[step.loose]] <= smallFamily {
+		step.loose++
+		steps = append(steps, step)
+	}
+	step.ownRows = true
+	steps = append(steps, step)
+	p.complete = len(steps) - 1
+
+	step.height = usualHeight
+	steps = append(steps, step)
+	for step.loose < len(p.foldable) {
+		step.loose++
+		steps = append(steps, step)
+	}
+
+	// Few boxes have three lines, so a stack of them would be mostly empty.
+	step.height = maxBoxHeight
+	d := p.draft(shape{bands: 1}, step.loose)
+	if _, rows := layout.MinSize(d.nodes(size{heights: step}), d.layers, layout.Options{}); rows < 2*usualHeight {
+		steps = append(steps, step)
+	}
+	return steps
 }
 
 func (p *planner) draft(form shape, loose int) *draft {
@@ -289,14 +316,27 @@ func (p *planner) build(c choice, w, h, zoom int) *scene {
 	return d.scene(c.size, 0, w, 0)
 }
 
-// wantedSize returns the columns for all essentials with all families unfolded, and the rows for the most detailed
-// picture.
+// The columns that a picture can expect, and the rows beyond which it asks only for what it needs to be complete.
+const usualColumns, usualRows = 110, 14
+
+// wantedSize returns the size of the most detailed picture within usualRows, or else of the smallest complete one.
 func (p *planner) wantedSize() (w, h int) {
-	z := size{p.essentials[len(p.essentials)-1], p.heights[len(p.heights)-1]}
-	d := p.draft(shape{bands: 1}, z.loose)
-	if d.bands > 0 { // the picture trades columns for rows
-		return 0, unlimited
+	const maxRows = 18
+	c := p.best(usualColumns, maxRows)
+	if !c.fits || c.height < 3 {
+		c = p.best(usualColumns, unlimited)
 	}
-	plan := d.scene(z, 1, 0, 0).plan
-	return plan.W, plan.H
+
+	for _, step := range slices.Backward(p.heights[p.complete:]) {
+		d, gap := p.draft(c.shape, step.loose), 0
+		if d.hasCluster() { // for a partition
+			gap = 1
+		}
+		z := size{comforts[0], step}
+		w, h = d.scene(z, gap, 0, 0).plan.W, d.scene(z, gap, usualColumns, 0).plan.H
+		if h <= usualRows {
+			break
+		}
+	}
+	return w, h
 }

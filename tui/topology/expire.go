@@ -43,7 +43,7 @@ func inUse(l telemetry.Link) bool {
 	if r := l.Requests; r != nil && (r.Connections > 0 || r.Waiting > 0) {
 		return true
 	}
-	return l.Forward.BytesPerSecond > 0 || l.Backward.BytesPerSecond > 0 || len(l.Faults) > 0
+	return l.Forward.BytesPerSecond > 0 || l.Backward.BytesPerSecond > 0
 }
 
 // expire removes what no longer exists, and reports whether the picture has changed.

@@ -31,6 +31,14 @@ func (m *Memory) families() {
 			n.family = s.name
 		}
 	}
+
+	sizes := map[string]int{}
+	for _, n := range m.nodes {
+		sizes[n.family]++
+	}
+	for _, n := range m.nodes {
+		n.alone = sizes[n.family] == 1
+	}
 }
 
 // numbered splits a name such as kafka-12 into its stem and its number. The number is "" if the name has none.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/layout"
@@ -60,12 +61,13 @@ type scene struct {
 // bundle contains the links that share a route.
 type bundle struct {
 	links    []*link
-	from, to int // indexes of items
+	from, to int  // indexes of items
+	peers    bool // it is a part of the bracket of a cluster, and has no links
 }
 
 // pulled reports whether the work on all its links is fetched by the box at which it arrives.
 func (b *bundle) pulled() bool {
-	return !slices.ContainsFunc(b.links, func(l *link) bool { return !l.pull })
+	return !b.peers && !slices.ContainsFunc(b.links, func(l *link) bool { return !l.pull })
 }
 
 type sceneKey struct {
@@ -75,19 +77,13 @@ type sceneKey struct {
 // maxLoose is the maximum number of nodes of a family that are drawn as separate boxes, unless the user unfolds them.
 const maxLoose = 12
 
-// peers returns the families that are folded by default: those whose nodes are declared to talk to each other, such as
-// the brokers of a cluster, and those with many nodes.
-func (m *Memory) peers() map[string]bool {
+// crowds returns the families that are folded by default, because they have many nodes.
+func (m *Memory) crowds() map[string]bool {
 	folds, count := map[string]bool{}, map[string]int{}
 	for _, n := range m.order {
 		count[n.family]++
 		if count[n.family] > maxLoose {
 			folds[n.family] = true
-		}
-	}
-	for _, l := range m.edges {
-		if from, to := m.nodes[l.from], m.nodes[l.to]; l.declared && from != nil && to != nil && from.family == to.family && count[from.family] > 2 && !m.isBroker(from) {
-			folds[from.family] = true
 		}
 	}
 	return folds
@@ -99,6 +95,7 @@ type draft struct {
 	edges  []layout.Edge
 	routes []*bundle
 	layers []int
+	tools  int // the last items, which are not laid out
 	bands  int // 0 if the picture has no topics, and is not wrapped
 	folds  map[string]bool
 	byID   map[string]int
@@ -108,7 +105,8 @@ type draft struct {
 func (m *Memory) draft(c content, folds map[string]bool, form shape) *draft {
 	of := map[string]int{}
 	d := &draft{byID: map[string]int{}, of: of, folds: folds}
-	nodes, links := c.nodes, c.links
+	nodes, tools := withoutTools(c.nodes)
+	links := slices.DeleteFunc(slices.Clone(c.links), m.inner)
 	for _, n := range nodes {
 		id := n.Name
 		if folds[n.family] {
@@ -124,16 +122,23 @@ func (m *Memory) draft(c content, folds map[string]bool, form shape) *draft {
 		of[n.Name] = i
 	}
 	if n := form.aside.node; n != nil {
-		links = slices.DeleteFunc(slices.Clone(links), func(l *link) bool { return l.to == n.Name })
+		links = slices.DeleteFunc(links, func(l *link) bool { return l.to == n.Name })
 		d.items[of[n.Name]].callers = form.aside.callers
 	}
 	d.findMachines()
 	d.edges, d.routes = bundled(links, d.items, of)
+	d.joinPeers(m.clusters(c.links))
 	d.layers = layout.Layers(d.nodes(zooms[len(zooms)-1]), d.edges)
 	if c.topics || form.bands > 1 {
 		d.cut(form.bands)
 	}
 	d.countEntries()
+
+	for _, n := range tools {
+		d.byID[n.Name], of[n.Name] = len(d.items), len(d.items)
+		d.items = append(d.items, &item{id: n.Name, members: []*node{n}, band: parked})
+	}
+	d.tools = len(tools)
 	return d
 }
 
@@ -159,13 +164,10 @@ func (d *draft) countEntries() {
 
 // nodes returns the boxes for a level of detail.
 func (d *draft) nodes(z size) []layout.Node {
-	widths := map[string]int{}
-	for _, it := range d.items {
-		family := it.members[0].family
-		widths[family] = max(widths[family], z.width(it))
-	}
-	nodes := make([]layout.Node, len(d.items))
-	for i, it := range d.items {
+	items := d.items[:len(d.items)-d.tools]
+	widths := d.widths(items, z)
+	nodes := make([]layout.Node, len(items))
+	for i, it := range items {
 		n := it.members[0]
 		nodes[i] = layout.Node{ID: it.id, Group: n.family, W: widths[n.family], H: z.rows(it, widths[n.family]), Root: n.root()}
 		nodes[i].Frame = it.machine
@@ -174,6 +176,24 @@ func (d *draft) nodes(z size) []layout.Node {
 		}
 	}
 	return nodes
+}
+
+// widths returns the width of the boxes of each family. Those of one layer are equal: it needs the columns anyway.
+func (d *draft) widths(items []*item, z size) map[string]int {
+	widths, columns := map[string]int{}, map[int]int{}
+	for i, it := range items {
+		family := it.members[0].family
+		widths[family] = max(widths[family], z.width(it))
+		if d.layers != nil && d.bands <= 1 && it.band != shelf {
+			columns[d.layers[i]] = max(columns[d.layers[i]], widths[family])
+		}
+	}
+	for i, it := range items {
+		if n := it.members[0]; len(columns) > 0 && !n.outsider {
+			widths[n.family] = max(widths[n.family], columns[d.layers[i]])
+		}
+	}
+	return widths
 }
 
 // fits reports whether the most compact layout of a size fits a window.
@@ -189,9 +209,15 @@ func (d *draft) scene(z size, rowGap int, w, h int) *scene {
 	s := &scene{items: d.items, byID: d.byID, of: d.of, size: z, routes: d.routes, folds: d.folds}
 	o := layout.Options{Width: w, Height: h, Label: z.label, RowGap: rowGap, Tight: z.padded == 0, Flat: z.flat}
 	if d.bands > 0 {
-		s.plan = d.stack(d.nodes(s.size), o)
+		s.plan = d.stack(d.nodes(z), o, z)
 	} else {
-		s.plan = layout.Arrange(d.nodes(s.size), d.edges, o)
+		if d.hasCluster() {
+			o.Width -= 2 * len(clusterWord) // the plan is centred
+		}
+		s.plan = layout.Arrange(d.nodes(z), d.edges, o)
+	}
+	for _, tool := range d.items[len(d.items)-d.tools:] {
+		park(&s.plan, tool)
 	}
 	return s
 }
@@ -236,6 +262,18 @@ func (it *item) name() string {
 	return it.members[0].Name
 }
 
+// role returns the role of a box's node, unless it can change or the name already contains it.
+func (it *item) role() string {
+	n := it.members[0]
+	switch {
+	case it.broker:
+		return brokerWord
+	case strings.HasPrefix(n.Name, n.label):
+		return ""
+	}
+	return n.label
+}
+
 // times returns the number of nodes in a folded box, for its title.
 func (it *item) times() string { return fmt.Sprintf("×%d", len(it.members)) }
 
@@ -247,14 +285,17 @@ func (z size) width(it *item) int {
 		name = max(name, min(cell.Width(member.title()), z.name))
 	}
 	extra := 0 // for what is left out if there is too little room
+	if z.height == 1 {
+		extra = len(" 100 keys")
+	}
 	switch {
 	case it.folded():
 		name = max(name, min(cell.Width(n.family), z.name)+1+cell.Width(it.times()))
-		extra = len(" cpu 100%")
+		extra = len(" ★ leader")
 	case n.topic != nil && z.height == 1:
 		extra = len(" lag 100")
-	case n.Role != "" && n.Role != n.Name:
-		extra = cell.Width(n.Role) + 4
+	case it.role() != "":
+		extra = max(extra, cell.Width(it.role())+1)
 	}
 	least := z.box
 	if n.outsider || n.topic != nil {

@@ -36,23 +36,28 @@ func (v *View) legends() []string {
 	if slices.ContainsFunc(s.routes, (*bundle).pulled) {
 		long, short = append(long, "▷ pulled by the receiver"), append(short, "▷ pulled")
 	}
+	if slices.ContainsFunc(s.items, func(it *item) bool { return it.topic() != nil }) {
+		long, short = append(long, topicPrefix+" topic on the brokers"), append(short, topicPrefix+" topic")
+	}
 	if len(long) == 0 {
 		return nil
 	}
 	return []string{strings.Join(long, "   "), strings.Join(short, "  ")}
 }
 
-// drawLegend writes the legend into a corner of the window that the picture leaves free.
-func (v *View) drawLegend(r cell.Region) {
-	for _, text := range v.legends() {
+// drawInCorner writes the first text that fits into a corner of the window that the picture leaves free, but not into
+// the row that is used. It returns the text's row, or -1.
+func (v *View) drawInCorner(r cell.Region, texts []string, style cell.Style, used int) (row int) {
+	for _, text := range texts {
 		w := cell.Width(text) + 2
 		for _, at := range [][2]int{{r.W - w, r.H - 1}, {0, r.H - 1}, {r.W - w, 0}, {0, 0}} {
-			if w <= r.W && v.scene.free(at[0]-v.ox, at[1]-v.oy, w) {
-				r.Text(at[0]+1, at[1], text, cell.In(cell.Dim), w)
-				return
+			if w <= r.W && at[1] != used && v.scene.free(at[0]-v.ox, at[1]-v.oy, w) {
+				r.Text(at[0]+1, at[1], text, style, w)
+				return at[1]
 			}
 		}
 	}
+	return -1
 }
 
 // free reports whether a part of a row has no box, line, frame or label. It can be outside the plan.

@@ -1,161 +1,193 @@
 package topology
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
-	"github.com/ddsctl/ddsctl/lib/numfmt"
-	"github.com/ddsctl/ddsctl/runtime/fault"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
-type line struct {
-	text  string
-	style cell.Style
+// scale contains the rates with which the lines of a picture are compared.
+type scale struct {
+	light, highest float64 // requests per second, without health checks; two thirds of the lines carry at least light
+	bytes          float64 // the highest
+	users          float64 // what the clients send
 }
 
-// fitting returns the first text that fits, or the last one if none does.
-func fitting(width int, texts ...string) string {
-	for _, text := range texts[:len(texts)-1] {
-		if cell.Width(text) <= width {
-			return text
+func (m *Memory) scaleOf(strokes []*stroke) (rates scale) {
+	var working []float64
+	for _, s := range strokes {
+		rates.bytes = max(rates.bytes, s.bytes)
+		if rate := s.load.working(); rate > 0 {
+			working = append(working, rate)
 		}
 	}
-	return texts[len(texts)-1]
+	slices.Sort(working)
+	if len(working) > 0 {
+		rates.light, rates.highest = working[(len(working)-1)/3], working[len(working)-1]
+	}
+	for _, n := range m.order {
+		rates.users += n.achieved
+	}
+	return rates
 }
 
-// whole returns the first text that fits, or "" if none does. A figure is left out rather than cut off from its label.
-func whole(width int, texts ...string) string { return fitting(width, append(texts, "")...) }
+// Lines are busy from busyShare of the busiest one, and grey below quietShare.
+const busyShare, quietShare = 0.3, 1.0 / 30
 
-// tight removes the space before a percent sign.
-func tight(text string) string { return strings.ReplaceAll(text, " %", "%") }
-
-// cpuTexts returns the ways to write a processor usage, as a percentage of one core.
-func cpuTexts(cores float64) []string {
-	text := "cpu " + numfmt.Percent(cores)
-	return []string{text, tight(text)}
-}
-
-// lines returns up to count lines of text for a box, the most important first.
-func (v *View) lines(it *item, n *node, width, count int) []line {
-	if !n.present {
-		return []line{{ghost.Word, cell.In(cell.Faint)}}
-	}
-	out := n.stateLines(width)
-	add := func(text string, ink cell.Ink) {
-		if text != "" {
-			out = append(out, line{text, cell.In(ink)})
-		}
-	}
-	if it.callers > 0 {
-		callers := fmt.Sprint(it.callers)
-		add(fitting(width, "called by "+callers+" services", callers+" callers", "← "+callers), cell.Role)
-	}
-	if v.scene.size.label == 0 && !it.broker { // the lines have no room for figures
-		out = append(out, n.inbound.lines(width, count-len(out))...)
-	}
-	if n.workloads > 0 {
-		add(n.results(width))
-		if p99 := numfmt.Seconds(n.p99); n.p99 > 0 {
-			if n.workloads > 1 {
-				p99 = "≤" + p99
-			}
-			add(whole(width, "p99 "+p99, p99), cell.Dim)
-		}
-	}
-	if len(out) >= count {
-		return out[:count]
-	}
-	if stats := n.telling(); len(stats) > 0 {
-		first := stats[0].Short()
-		texts := []string{first, tight(first)}
-		if len(stats) > 1 {
-			texts = slices.Insert(texts, 0, first+"  "+stats[1].Short())
-		}
-		if stats[0].Name == holdsLock {
-			texts = append(texts, "◆ lock")
-		}
-		add(whole(width, texts...), cell.Plain)
-	}
-	if n.NetworkOf != "" && it.machine == "" {
-		add(whole(width, "in "+n.NetworkOf+"'s network", "in "+n.NetworkOf), cell.Dim)
-	}
-	if n.CPU != nil && n.Memory != nil {
-		cpu := cpuTexts(*n.CPU)
-		add(whole(width, cpu[0]+"  "+numfmt.Bytes(float64(*n.Memory)), cpu[0], cpu[1]), cell.Dim)
-	}
-	if top := n.inbound.top.Name; top != "" && !n.out() {
-		add(top, cell.Dim)
-	} else if n.Received != nil && n.Sent != nil {
-		in, sent := numfmt.ByteRate(*n.Received), numfmt.ByteRate(*n.Sent)
-		add(whole(width, "↓"+in+" ↑"+sent, "↓"+in), cell.Dim)
-	}
-	if len(out) == 0 && !n.outsider {
-		add(whole(width, n.mark().Word), cell.Dim)
-	}
-	return out[:min(len(out), count)]
-}
-
-// lines returns the figures of a load for the rows that a box has left. If its errors push the rate out, that gets the
-// next row, ahead of the processor usage. In the last row, a cross is enough to say that everything fails.
-func (l load) lines(width, rows int) []line {
-	const everything = 0.995
-	text, ink := l.brief(width)
-	first, rate := line{text, cell.In(ink)}, numfmt.Rate(l.rate-l.chatter)
+// weigh determines the weight of a line. It is heavy if it is busy and carries clearly more than the light ones, so
+// that equal lines are all thin. Dashed lines carry nothing.
+func (s *stroke) weigh(rates scale) {
+	const clearlyMore, floodFactor, minUsers = 2, 5, 2
+	rate := s.load.working()
 	switch {
-	case text == "":
-		return nil
-	case l.errors() == 0 || strings.Contains(text, rate) || cell.Width(rate) > width:
-	case rows > 1:
-		return []line{first, {rate, cell.In(cell.Plain)}}
-	case l.errors() >= everything && !l.neutral:
-		first.text = fitting(width, rate+" ✗", text)
+	case s.load.background():
+		s.busy = quietShare / 2
+	case rate > 0:
+		s.busy = rate / rates.highest
+	case s.bytes > 0:
+		s.busy = s.bytes / rates.bytes
 	}
-	return []line{first}
+
+	s.weight = cell.Light
+	switch {
+	case s.bare:
+	case !s.observed || !s.present || s.endOut && rate == 0:
+		s.weight = cell.Dashed
+	case s.busy >= busyShare && rate >= clearlyMore*rates.light:
+		s.weight = cell.Heavy
+		beyondUsers := rates.users >= minUsers && rate >= floodFactor*rates.users
+		s.flood = beyondUsers && s.busy >= 2*busyShare && slices.ContainsFunc(s.replicas, (*node).multiplies)
+	}
 }
 
-// stateLines returns what is wrong with a node.
-func (n *node) stateLines(width int) (out []line) {
-	add := func(text string, ink cell.Ink) { out = append(out, line{text, cell.In(ink)}) }
-	switch mark := n.mark(); {
-	case mark.Word == "down" && n.ExitCode != nil:
-		code := fmt.Sprint(*n.ExitCode)
-		add(fitting(width, "down, exit code "+code, "down, exit "+code, "down"), cell.Bad)
-	case mark.Word == "completed":
-		add(fitting(width, mark.Word, "done"), mark.Ink)
-	case mark.Ink == cell.Bad || mark.Ink == cell.Warn:
-		add(mark.Word, mark.Ink)
+// look determines weight and colour. A line is red where trouble starts, and yellow where it is passed on.
+func (s *stroke) look(rates scale) {
+	s.weigh(rates)
+	failing := !s.load.neutral && s.load.errors() >= minErrors
+	switch {
+	case s.dim:
+		s.style, s.weight, s.flood = cell.In(cell.Border), min(s.weight, cell.Light), false
+	case len(s.faults) > 0 && 2*s.hurt >= s.links, failing && s.ownErrors && !s.load.rejected:
+		s.style = cell.In(cell.Bad)
+	case s.endInk != cell.Plain && (s.observed || s.bare):
+		s.style = cell.In(s.endInk)
+	case len(s.faults) > 0, failing, !s.load.neutral && s.load.waiting >= minWaiting:
+		s.style = cell.In(cell.Warn)
+	case s.lit && s.busy >= quietShare:
+		s.style = cell.In(cell.Focus)
+	case s.bare, s.busy > 0 && s.busy < quietShare:
+		s.style = cell.In(cell.Dim)
+	case s.busy == 0, s.weight == cell.Dashed:
+		s.style = cell.In(cell.Faint)
+	default:
+		s.style = cell.In(cell.Info)
 	}
-	for _, f := range n.faults {
-		if len(out) == 0 || !fault.TraitsOf(f.Kind).Halts() {
-			kind := fmt.Sprintf("%c %s", FaultSymbol(f.Kind), f.Kind)
-			add(fitting(width, kind+" "+f.Detail, kind), cell.Warn)
-		}
-	}
-	if n.out() {
-		return out
-	}
-	for _, reason := range n.strains {
-		short := cmp.Or(reason.Short, reason.Text)
-		text := fitting(width, reason.Text, short, tight(short), reason.Word)
-		if reason.Cause {
-			out = slices.Insert(out, 0, line{text, cell.In(cell.Bad).With(cell.Bold)})
-		} else {
-			add(text, cell.Warn)
-		}
-	}
-	return out
 }
 
-// results returns the rate and the errors of a client's workloads.
-func (n *node) results(width int) (string, cell.Ink) {
-	rate := numfmt.Rate(n.achieved)
-	if n.errs <= 0 {
-		return whole(width, rate), cell.Plain
+// Dots have a fixed distance and move one cell with each step. Their positions depend on the screen's columns and rows,
+// so that the dots of links that share a line coincide. Busier links have more dots.
+const (
+	denseDots  = 6
+	sparseDots = 12
+)
+
+func (v *View) drawLinks(r cell.Region, p Picture) {
+	strokes, kinds := v.lettering.strokes, v.scene.lineKinds()
+	for _, s := range strokes {
+		for k, step := range s.route.Steps {
+			// The vertical line of a crossing is interrupted, so that it does not look like a junction.
+			if kinds[[2]int{step.X, step.Y}] == horizontal|vertical && step.Arms.Of(cell.North) != cell.None {
+				continue
+			}
+			first := k == 0 && s.route.Steps[0] != s.route.Head
+			r.Stroke(step.X, step.Y, weighted(step.Arms, s.weight), s.style, !first)
+		}
 	}
-	share := numfmt.Percent(telemetry.Traffic{Achieved: n.achieved, Succeeded: n.achieved - n.errs}.ErrorRate())
-	return whole(width, rate+" "+share+" fail", share+" fail", "✗ "+share, "✗"+tight(share)), cell.Warn
+	for _, s := range strokes {
+		s.drawDots(r, p)
+		for _, step := range s.route.Steps[1:] {
+			if s.flood && kinds[[2]int{step.X, step.Y}] == horizontal {
+				r.Set(step.X, step.Y, '▬', s.style)
+			}
+		}
+	}
+	for _, s := range strokes {
+		r.Set(s.route.Head.X, s.route.Head.Y, s.head(), s.style)
+	}
+	for _, w := range v.lettering.labels {
+		r.Text(w.x, w.y, w.text, w.style, r.W-w.x)
+	}
+}
+
+// head returns the arrowhead, which is hollow if the work is pulled.
+func (s *stroke) head() rune {
+	heads := []rune("▶◀")
+	if s.pulled {
+		heads = []rune("▷◁")
+	}
+	if s.route.HeadDir == cell.West {
+		return heads[1]
+	}
+	return heads[0]
+}
+
+// The ways in which lines pass through a cell.
+const horizontal, vertical, turning = 1, 2, 4
+
+// lineKinds returns the cells with lines, and the ways in which these pass through them.
+func (s *scene) lineKinds() map[[2]int]int {
+	if s.kinds != nil {
+		return s.kinds
+	}
+	s.kinds = map[[2]int]int{}
+	for _, r := range s.plan.Routes {
+		for _, step := range r.Steps {
+			kind := horizontal
+			if !step.Straight() {
+				kind = turning
+			} else if step.Arms.Of(cell.North) != cell.None {
+				kind = vertical
+			}
+			s.kinds[[2]int{step.X, step.Y}] |= kind
+		}
+	}
+	return s.kinds
+}
+
+func weighted(arms cell.Arms, w cell.Weight) cell.Arms {
+	if w == cell.Light {
+		return arms
+	}
+	return arms.Shape(w)
+}
+
+func (s *stroke) drawDots(r cell.Region, p Picture) {
+	if p.Still || s.busy <= 0 || s.load.background() || s.dim || len(s.route.Steps) < 4 {
+		return
+	}
+	spacing := sparseDots
+	if s.busy >= busyShare {
+		spacing = denseDots
+	}
+	steps := s.route.Steps
+	for k := 1; k+1 < len(steps); k++ {
+		step := steps[k]
+		if !step.Straight() {
+			continue
+		}
+		at := 0 // increases in the direction of the link
+		switch next := steps[k+1]; {
+		case next.X > step.X:
+			at = step.X
+		case next.X < step.X:
+			at = -step.X
+		case next.Y > step.Y:
+			at = step.Y
+		default:
+			at = -step.Y
+		}
+		if ((at-p.Phase)%spacing+spacing)%spacing == 0 {
+			r.Set(step.X, step.Y, '•', s.style)
+		}
+	}
 }

@@ -83,7 +83,9 @@ func (v *View) drawEntry(r cell.Region, n *node, isCentre, bare bool) {
 	if isCentre {
 		r.Set(0, 0, '▸', cell.In(cell.Focus))
 	}
-	r.Set(1, 0, n.symbol(), ink(n, false))
+	if n.flagged() {
+		r.Set(1, 0, n.symbol(), ink(n, false))
+	}
 	r.Text(3, 0, cell.Middle(n.Name, r.W-aroundEntry), name, r.W-3)
 }
 

@@ -28,8 +28,7 @@ type load struct {
 	opaque    string  // telemetry.ProtocolTLS or ProtocolUnknown
 	http      bool    // its requests are plain HTTP
 	sampled   bool
-	messages  bool                // rate counts the messages of a topic
-	top       telemetry.Operation // the most frequent one
+	messages  bool // rate counts the messages of a topic
 }
 
 func loadOf(r *telemetry.Requests) load {
@@ -49,9 +48,6 @@ func loadOf(r *telemetry.Requests) load {
 			continue
 		}
 		work += o.Rate
-		if l.top.Name == "" && l.opaque == "" && o.Name != "connect" && o.Name != "(unknown)" {
-			l.top = o
-		}
 	}
 	if l.chatter > 0 && work == 0 {
 		l.chatter = l.rate
@@ -81,6 +77,7 @@ func (l *load) add(o load) {
 	case !o.known:
 		return
 	case !l.known:
+		o.neutral = l.neutral
 		*l = o
 		return
 	case l.background() == o.background() || l.rate == 0:
@@ -98,9 +95,6 @@ func (l *load) add(o load) {
 	l.lost, l.waiting, l.wait = l.lost+o.lost, l.waiting+o.waiting, max(l.wait, o.wait)
 	l.cancelled += o.cancelled
 	l.sampled, l.period = l.sampled || o.sampled, cmp.Or(l.period, o.period)
-	if o.top.Rate > l.top.Rate {
-		l.top = o.top
-	}
 }
 
 // habit is what a link is normally like.
@@ -112,6 +106,7 @@ type habit struct {
 const (
 	minStall   = 1    // seconds without any response after which waiting requests are shown
 	minWaiting = 3    // requests from which their line stands out
+	minShown   = 0.01 // the fraction of failed requests from which they are shown
 	minErrors  = 0.05 // the fraction of failed requests from which it does
 )
 

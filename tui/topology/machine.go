@@ -62,7 +62,7 @@ func outline(r cell.Rect, flat bool) (pieces []piece) {
 
 // drawMachines draws the frames. Their double lines look like no link and no box, with or without colours.
 func (s *scene) drawMachines(r cell.Region) {
-	style := cell.In(cell.Role)
+	style := cell.In(cell.Border)
 	for _, f := range s.plan.Frames {
 		for _, at := range outline(f.Rect, s.size.flat) {
 			switch _, crossed := s.lineKinds()[[2]int{at.x, at.y}]; {
@@ -74,7 +74,7 @@ func (s *scene) drawMachines(r cell.Region) {
 			r.Set(at.x, at.y, at.rune, style)
 		}
 		if !s.size.flat {
-			r.Text(f.X+2, f.Y, whole(f.W-3, " "+machineTitle(f)+" "), style, f.W-3)
+			r.Text(f.X+2, f.Y, whole(f.W-3, " "+machineTitle(f)+" "), cell.In(cell.Dim), f.W-3)
 		}
 	}
 }

@@ -27,15 +27,21 @@ type node struct {
 	workloads      int
 	achieved, errs float64
 	p99            float64
+	stalled        int // the requests that wait in workloads that get nothing
 
 	family   string   // the nodes that are placed together and can be folded into one box
+	alone    bool     // its family has no other node
+	label    string   // its role, unless it has ever reported one, which can change
+	reports  bool     // it has reported its role
 	machine  string   // the same word for nodes that are drawn as one group
 	finished bool     // a set-up container that has done its work
 	strains  []Strain // the most important first
 	severity int      // how much attention it needs, from 0 to 3
 
-	inbound load   // the requests that it gets
-	topic   *topic // set if this is the box of a topic
+	inbound load // the requests that it gets
+	work    work
+	grown   map[string]time.Time // when each count of incidents last grew
+	topic   *topic               // set if this is the box of a topic
 }
 
 // link combines all links from one node to another, over all ports.
@@ -96,6 +102,8 @@ type Memory struct {
 	version int
 	updates int // changes with every Snapshot
 	clock   time.Time
+	latest  telemetry.Snapshot
+	faults  []telemetry.Fault
 	marks   symptom.Tracker
 	strains map[string]Strain
 	byNeed  []telemetry.Node // nil after a change
@@ -123,6 +131,7 @@ func (m *Memory) Update(s telemetry.Snapshot) { m.UpdateWith(s, s) }
 // Marks are found in s.
 func (m *Memory) UpdateWith(s, figures telemetry.Snapshot) {
 	m.clock, m.byNeed = s.Time, nil
+	m.latest, m.faults = s, s.Faults
 	m.updates++
 	unmeasured := series.LinksUnmeasured(s)
 	changed := unmeasured != m.unmeasured
@@ -224,6 +233,13 @@ func (m *Memory) see(seen telemetry.Node, s telemetry.Snapshot, outsider bool) (
 	before := *n
 	*n = node{Node: seen, present: true, seen: s.Time, outsider: outsider, family: before.family}
 	n.machine, n.finished = before.machine, before.finished
+	n.alone, n.grown = before.alone, before.grown
+	n.noteGrowth(before.Stats)
+	n.reports = before.reports || seen.RoleReported
+	if !n.reports {
+		n.label = cmp.Or(seen.Role, before.label)
+	}
+	fresh = fresh || n.label != before.label
 	if seen.Machine != before.Machine {
 		n.machine, fresh = "", true
 	}

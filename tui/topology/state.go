@@ -53,13 +53,20 @@ func (n *node) mark() Mark {
 	return Of(n.Node)
 }
 
-// symbol returns the symbol of a node in the picture. One that causes trouble looks like one that is failing.
+// symbol returns the symbol of a node in the picture. One that causes trouble looks like one that is failing,
+// and one that is only strained or has a fault gets an exclamation mark.
 func (n *node) symbol() rune {
 	if n.isCause() {
 		return '▲'
 	}
+	if n.severity > 0 && !n.out() && n.mark().Ink != cell.Bad {
+		return '!'
+	}
 	return n.mark().Symbol
 }
+
+// flagged reports whether the picture shows the symbol of a node. One that runs says nothing about what users get.
+func (n *node) flagged() bool { return n.severity > 0 || !n.present }
 
 // RoleSymbol returns the symbol of a role, or 0 if it has none.
 func RoleSymbol(role string) rune {

@@ -52,13 +52,18 @@ func (s Stat) Short() string {
 		return "1 " + noun
 	}
 	if form, ok := shortForms[s.Name]; ok {
-		value := s.Text()
-		if strings.HasSuffix(form, "/s") {
-			value = numfmt.Count(s.Value)
-		}
-		return strings.Replace(form, "#", value, 1)
+		return s.in(form)
 	}
 	return s.Text() + " " + s.Label()
+}
+
+// in returns a text in which # is replaced with the value. A text that ends with /s has the unit itself.
+func (s Stat) in(form string) string {
+	value := s.Text()
+	if strings.HasSuffix(form, "/s") {
+		value = numfmt.Count(s.Value)
+	}
+	return strings.Replace(form, "#", value, 1)
 }
 
 // singulars contains the singular nouns of the statistics that are counts.
@@ -150,15 +155,4 @@ func Telling(n telemetry.Node, count int) []Stat {
 		}
 	}
 	return out[:min(len(out), count)]
-}
-
-// telling returns the two statistics for a node's box, without those that its links or its marks show.
-func (n *node) telling() []Stat {
-	all := slices.DeleteFunc(Telling(n.Node, len(mainStats)), func(s Stat) bool {
-		if slices.ContainsFunc(n.strains, func(shown Strain) bool { return shown.Text == s.Short() }) {
-			return true
-		}
-		return n.inbound.rate > 0 && slices.Contains([]string{"ops_per_second", "requests_per_second", "request_seconds"}, s.Name)
-	})
-	return all[:min(len(all), 2)]
 }

@@ -49,6 +49,7 @@ func (m *Memory) judge(s telemetry.Snapshot) {
 			m.strains[name] = all
 		}
 	}
+	m.measureWork()
 }
 
 // strainFor returns a mark as it is drawn. Its percentages are those of the node's links, which may cover another
@@ -84,10 +85,13 @@ func (m *Memory) judgeLinks(s telemetry.Snapshot) {
 	}
 }
 
-// withholdWarnings takes the colours of trouble from links and topics, until the next Snapshot.
+// withholdWarnings takes the colours of trouble from links, nodes and topics, until the next Snapshot.
 func (m *Memory) withholdWarnings() {
 	for _, l := range m.links {
 		l.load.neutral = true
+	}
+	for _, n := range m.nodes {
+		n.inbound.neutral = true
 	}
 	for _, l := range m.flows {
 		l.load.neutral = true
@@ -105,6 +109,9 @@ func (n *node) out() bool {
 	state := n.mark()
 	return !n.present || state.Ink == cell.Warn || state.Symbol == '✗'
 }
+
+// serves reports whether a node runs, even if it is not ready yet.
+func (n *node) serves() bool { return !n.out() || n.mark().Word == "starting" }
 
 // need returns how much attention a node needs: 3 if it is down or failing or causes trouble, 2 if it is not ready or has
 // a fault, 1 if it is strained.

@@ -169,6 +169,19 @@ func (m *Memory) joinTopic(t *topic) (changed bool) {
 
 func (t *topic) behind(lag float64) bool { return !t.neutral && symptom.IsBacklog(lag, t.published) }
 
+// brokerWord is the role of a broker, unless it has a special one.
+const brokerWord = "broker"
+
+// speaker returns the first broker of a family that runs. Only its box has the figures of the whole cluster.
+func (m *Memory) speaker(family string) *node {
+	for _, n := range m.order {
+		if n.family == family && !n.out() {
+			return n
+		}
+	}
+	return nil
+}
+
 // isBroker reports whether the picture shows topics in place of the links to a node.
 func (m *Memory) isBroker(n *node) bool {
 	for _, t := range m.topics {

@@ -12,12 +12,16 @@ func (m *Memory) traffic(all []telemetry.Traffic) {
 	measured := map[*link]load{}
 	same := true
 	for _, t := range all {
+		stalled := diagram.Stalled(t)
 		t = t.Steadied()
 		if client := m.nodes[t.Client]; client != nil {
 			client.workloads++
 			client.achieved += t.Achieved
 			client.errs += t.Achieved - t.Succeeded
 			client.p99 = max(client.p99, t.Latency.P99)
+			if stalled {
+				client.stalled += t.InFlight
+			}
 		}
 		host, linked := diagram.TargetHost(t.Target), false
 		for name, l := range m.links {
@@ -40,7 +44,7 @@ func (m *Memory) traffic(all []telemetry.Traffic) {
 		case !l.load.known, l.load.rate == 0 && l.load.waiting == 0: // such as connections that are closed at once
 			l.load = sum
 		case same && l.load.waiting == 0 && !l.load.background():
-			sum.opaque, sum.http, sum.top = l.load.opaque, l.load.http, l.load.top
+			sum.opaque, sum.http, sum.p50 = l.load.opaque, l.load.http, l.load.p50
 			l.load = sum
 		case l.load.opaque != "":
 			l.load.judged, l.load.failed = sum.judged, sum.failed

@@ -90,17 +90,25 @@ func (v *View) Zoom(by int) {
 // Pan moves the window if the plan is larger.
 func (v *View) Pan(dx, dy int) { v.panX, v.panY = v.panX+dx, v.panY+dy }
 
-// Fold folds or unfolds the selected node together with the similar ones.
-func (v *View) Fold() {
-	n := v.memory.nodes[v.selected]
-	if n == nil {
-		return
+// Fold folds or unfolds the replicas of the selected node. Without a selection, it unfolds all replicas or, if none
+// are folded, folds them. It reports whether there were any.
+func (v *View) Fold() bool {
+	var families []string
+	folded, selected := false, v.memory.nodes[v.selected]
+	for _, n := range v.memory.order {
+		if !n.alone && (selected == nil || n.family == selected.family) {
+			families = union(families, n.family)
+			folded = folded || v.scene != nil && v.scene.folds[n.family]
+		}
 	}
-	folded := v.scene != nil && v.scene.folds[n.family]
+
 	v.folds = maps.Clone(v.folds)
-	v.folds[n.family] = !folded
+	for _, family := range families {
+		v.folds[family] = !folded
+	}
 	v.changes++
 	v.follow = true
+	return len(families) > 0
 }
 
 // Move selects the nearest box in a direction.
@@ -248,12 +256,6 @@ func (v *View) arrange(w, h int) *scene {
 		return nil
 	}
 
-	if !best.fits && p.content.topics { // the topics represent the brokers
-		lean := v.memory.planner(p.content.keep(func(n *node) bool { return !v.memory.isBroker(n) }), v.folds)
-		if other := lean.best(w, h); other.fits {
-			p, best = lean, other
-		}
-	}
 	if !p.legible(best) && !p.content.skeleton().small() {
 		return nil
 	}
@@ -263,8 +265,7 @@ func (v *View) arrange(w, h int) *scene {
 	return s
 }
 
-// Wishes returns the columns in which the picture has whole names and figures on its links, and the rows beyond which
-// it gains nothing.
+// Wishes returns the smallest size at which the picture is complete and comfortable. Faults do not change it.
 func (v *View) Wishes() (width, height int) {
 	if key := (sceneKey{version: v.memory.version, folds: v.changes}); v.wished == nil || key != v.wishedKey {
 		w, h := 0, unlimited // a list can use any number of rows

@@ -166,7 +166,7 @@ var ascii = func() map[rune]byte {
 	pairs := []rune("●*◐~◓~◑~◒~▲^✗x↯!■%▪.○o‖=┆:★@◆#◇+▶>◀<▼v•o…~→>←<↑^↓v↳>±+·.×x✓v▸>▾v" +
 		"█#▓&▒+░.▁_▂_▃.▄-▅=▆+▇*⚡!µu–-—-“\"”\"’'│|▏|▎|▍|▌|▋|▊|▉|⏵>⏸=⟳@∅0≥>≤<◌.┊:▔-≡=")
 	pairs = append(pairs, 'Σ', 'S', '▚', '%')
-	pairs = append(pairs, []rune("▷}◁{═#║#╔#╗#╚#╝#╫#╪#")...)
+	pairs = append(pairs, []rune("▷}◁{═#║#╔#╗#╚#╝#╫#╪#▬#╍x")...)
 	for i := 0; i+1 < len(pairs); i += 2 {
 		table[pairs[i]] = byte(pairs[i+1])
 	}

@@ -10,12 +10,15 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 	"github.com/ddsctl/ddsctl/tui/internal/feed"
 	"github.com/ddsctl/ddsctl/tui/internal/mechanism"
+	"github.com/ddsctl/ddsctl/tui/topology"
 )
 
 // Views are the pictures of the lab's mechanism.
 type Views struct {
 	All    []*mechanism.View
 	Chosen int // on the first page; len(All) means none
+	// States are the states that their lanes declare for the boxes of the topology.
+	States *topology.States
 }
 
 func newViews(declared []format.View, requests *feed.Archive) (v Views) {
@@ -24,6 +27,7 @@ func newViews(declared []format.View, requests *feed.Archive) (v Views) {
 		view.Archive = requests
 		v.All = append(v.All, view)
 	}
+	v.States = topology.StatesOf(declared)
 	return v
 }
 

@@ -30,20 +30,24 @@ type Graph struct {
 // Draw draws the topology, whose dots move without a new frame.
 func (g Graph) Draw(r cell.Region) {
 	g.Screen.Animate(r, func(r cell.Region) {
-		g.Lab.Graph.Draw(r, topology.Picture{Phase: g.Screen.Phase, Still: g.Screen.Still, Filter: g.Filter,
-			Spark: g.spark, Bare: g.Bare})
+		p := topology.Picture{Phase: g.Screen.Phase, Still: g.Screen.Still, Filter: g.Filter, Bare: g.Bare}
+		if !g.Lab.ViewsWithheld() {
+			p.States = g.Lab.Views.States
+		}
+		g.Lab.Graph.Draw(r, p)
 	})
 }
 
-// spark returns the processor usage of a node, for the sparkline in its box.
-func (g Graph) spark(node string) []float64 {
-	if h := g.Lab.Feed.History.Nodes[node]; h != nil {
-		return h.CPU.Last(sparkLength)
+// fold folds or unfolds replicas, or says why it cannot.
+func (g Graph) fold() {
+	switch view := g.Lab.Graph; {
+	case view.Fold():
+	case view.Selected() != "":
+		g.Screen.Note = view.Selected() + " has no replicas to fold"
+	default:
+		g.Screen.Note = "no service has replicas to fold"
 	}
-	return nil
 }
-
-const sparkLength = 60
 
 // Keys binds the keys that change what the topology shows.
 func (g Graph) Keys() []keymap.Binding {
@@ -54,7 +58,7 @@ func (g Graph) Keys() []keymap.Binding {
 		keymap.Both(keymap.PanRight, keymap.PanLeft, func(by int) { view.Pan(8*by, 0) }),
 		[]keymap.Binding{
 			keymap.On(keymap.ZoomFit, func() { view.Zoom(0) }),
-			keymap.On(keymap.Fold, view.Fold),
+			keymap.On(keymap.Fold, g.fold),
 			keymap.On(keymap.Forget, g.Lab.Feed.Memory.Forget),
 		})
 }
@@ -66,7 +70,7 @@ func legends(s telemetry.Snapshot, period time.Duration) []string {
 	if period == 0 || (len(s.Traffic) == 0 && !slices.ContainsFunc(s.Links, hasRequests)) {
 		return nil
 	}
-	return []string{"rate, errors and p99 of the " + styled.Period(period), styled.Period(period)}
+	return []string{"rates of the " + styled.Period(period), styled.Period(period)}
 }
 
 // MinViewWidth is the width below which the bars of a view have no room for their labels.
