@@ -133,8 +133,8 @@ func TestAMomentAfterARecoveryNamesTheHealedFault(t *testing.T) {
 	m.update(stroke("enter"))
 	wait(m)
 	assert.Regexp(t, `(?s)kill redis-2 .* kill ended.*The shard is back`, m.plain())
-	assert.NotContains(t, m.plain(), "●")
+	assert.NotContains(t, m.plain(), "twemproxy ")
 
 	press(m, "esc")
-	assert.Regexp(t, `(?s)errors.*live.*● twemproxy`, m.plain(), "one key leads to the whole dashboard")
+	assert.Regexp(t, `(?s)errors.*live.*╭ twemproxy`, m.plain(), "one key leads to the whole dashboard")
 }

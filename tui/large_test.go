@@ -58,7 +58,7 @@ func TestKeysMoveThroughTheListAndToNeighbours(t *testing.T) {
 	require.Contains(t, []string{"coupons", "currency"}, selectedAfter("right"))
 	require.Contains(t, m.plain(), "the neighbours of "+m.lab.Graph.Selected())
 	require.Equal(t, "wishlist-c", selectedAfter(strings.Repeat("down ", 100)))
-	require.Contains(t, m.plain(), "▸● wishlist-c", "the list has scrolled")
+	require.Contains(t, m.plain(), "▸  wishlist-c", "the list has scrolled")
 	require.Contains(t, m.plain(), "-101 of 101")
 }
 

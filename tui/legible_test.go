@@ -136,8 +136,7 @@ func TestTheFirstPageIsLegibleAtEverySize(t *testing.T) {
 var (
 	headings      = regexp.MustCompile(`╭─ \w+|  [A-Z]{2,}\b|\b(p50|p99\.9|max|errors) `)
 	rateOnLink    = regexp.MustCompile(`\d(k| msg)?/s`)
-	latencyOnLink = regexp.MustCompile(`\d[mµ]s`)
-	shortenedName = regexp.MustCompile(`[●○▲✗■≡] [\w-]+…[\w-]`)
+	shortenedName = regexp.MustCompile(`[\w-]+…[\w-]`)
 )
 
 // facts returns what a view shows: whole names, the kinds of figures on links, panels, and columns.
@@ -157,9 +156,6 @@ func (v view) facts(s telemetry.Snapshot) map[string]bool {
 	}
 	if rateOnLink.MatchString(v.between) {
 		facts["rates on links"] = true
-	}
-	if latencyOnLink.MatchString(v.between) {
-		facts["latencies on links"] = true
 	}
 	return facts
 }
@@ -181,7 +177,7 @@ func checkGrowth(t *testing.T, s telemetry.Snapshot, views map[[2]int]view) {
 		}
 	}
 	largest := facts[[2]int{slices.Max(widths), slices.Max(heights)}]
-	for _, fact := range []string{"node client", "rates on links", "latencies on links", "╭─ latency", "MEMORY"} {
+	for _, fact := range []string{"node client", "rates on links", "╭─ latency", "MEMORY"} {
 		require.Contains(t, slices.Collect(maps.Keys(largest)), fact)
 	}
 }
@@ -210,7 +206,7 @@ var (
 	labelBefore  = regexp.MustCompile(`(\pL+:? |[\pL#×●○◐▲✗↯■←/-] ?)$`)
 	unitAfter    = regexp.MustCompile(`^ ?[\pL/×]+`)
 	// percentLabels are the words that say what a percentage is of.
-	percentLabels = []string{"cpu", "errors", "fail", "fails", "hit", "✗"}
+	percentLabels = []string{"cpu", "errors", "fail", "fails", "hits", "rate", "of", "share", "✗"}
 )
 
 // bareNumbers returns the numbers in a text that have neither a label nor a unit. A percent sign is not enough.
@@ -233,7 +229,7 @@ func bareNumbers(text string) (bare []string) {
 
 func TestTheRulesNoticeWhatIsIllegible(t *testing.T) {
 	require.Equal(t, []string{"0.2 %", "2.9 %", "120"}, bareNumbers("│ 0.2 %    │ 2.9 %  14 MB │ ↓120 │ cpu 3 % │"))
-	require.Regexp(t, shortenedName, "╭ ● ale…anager ╮")
+	require.Regexp(t, shortenedName, "╭ ale…anager ╮")
 	require.Greater(t, view{graph: []string{"╮          ╭", "┝━━━━━━━━━▶│"}}.widestGap(), maxGap)
 }
 

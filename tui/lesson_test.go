@@ -58,7 +58,7 @@ func TestALessonIsPlayedWithWhatIsTypedAtItsPrompt(t *testing.T) {
 	wait(m)
 	require.Contains(t, m.plain(), "step 1 of 2")
 	require.Contains(t, m.plain(), "$ ddsctl fault inject kill redis-2")
-	require.Contains(t, m.plain(), "● twemproxy", "the learner sees the effect")
+	require.Contains(t, m.plain(), "╭ twemproxy", "the learner sees the effect")
 
 	press(m, "enter")
 	wait(m)

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -23,11 +24,25 @@ func TestTheViewAndTheKeysStayWhenANodeIsKilledInASmallTerminal(t *testing.T) {
 func TestOtherLinksKeepMovingWhileANodeIsSelected(t *testing.T) {
 	m, _, _ := acting(t, synth.ShardedRedis())
 	m.screen.Still = false
-	dots := strings.Count(m.plain(), "•")
+	clientsLine := regexp.MustCompile(`[━•]+ 500/s [━•]+`)
+	dots := strings.Count(clientsLine.FindString(m.plain()), "•")
 
 	click(t, m, "redis-2")
 	assert.Positive(t, dots)
-	assert.Equal(t, dots, strings.Count(m.plain(), "•"))
+	assert.Equal(t, dots, strings.Count(clientsLine.FindString(m.plain()), "•"))
+}
+
+func TestFoldingNeedsNoSelectionAndSaysIfThereIsNothingToFold(t *testing.T) {
+	m, _, _ := acting(t, synth.ShardedRedis())
+	m.Frame()
+	press(m, "z")
+	assert.Contains(t, m.plain(), "×3")
+	press(m, "z")
+	assert.NotContains(t, m.plain(), "×3")
+
+	click(t, m, "twemproxy")
+	press(m, "z")
+	assert.Contains(t, m.plain(), "twemproxy has no replicas to fold")
 }
 
 func TestAClickInASharedBoxSelectsTheNodeThatWasClicked(t *testing.T) {

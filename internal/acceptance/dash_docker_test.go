@@ -116,13 +116,13 @@ func TestDashInATerminal(t *testing.T) {
 	s.shows("traffic without errors", `errors (0|0\.[0-9]|<0\.1) %`)
 
 	s.keys("Tab", "Tab", "Tab") // client, redis-1, redis-2
-	s.shows("the selected shard", `─ ● redis-2 ─`)
+	s.shows("the selected shard", `┏ redis-2 `)
 	s.keys("x")
 	s.shows("the command", `ddsctl fault inject kill.* redis-2`)
 	s.shows("the dead shard", `✗ redis-2`)
 	s.shows("the errors", `errors [1-9][0-9]* %`)
 	s.keys("u")
-	s.shows("the healed shard", `● redis-2`)
+	s.shows("the healed shard", `[╭┏] redis-2 `)
 	s.shows("recovery", `errors (0|0\.[0-9]|<0\.1) %`)
 	s.shows("no fault", `no faults`)
 

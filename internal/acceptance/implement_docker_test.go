@@ -67,7 +67,7 @@ func TestAProgramIsWrittenOnOneScreen(t *testing.T) {
 	save := func(text string) { require.NoError(t, writeFile(filepath.Join(dir, "main.py"), text)) }
 
 	s := g.screen(24, 80, noColor, "implement", g.lab, dir)
-	s.sees(`✗ 1 it greets`, `· 2 it greets without names`, `╭ ?. app`, `the greeter is starting`,
+	s.sees(`✗ 1 it greets`, `· 2 it greets without names`, `[╭┏] ?(. )?app`, `the greeter is starting`,
 		`✗ guest-\d+ was not greeted`, `─ GET /guest-\d+ ─`, `200 not written yet`)
 	s.press("h\r")
 	s.sees(`Hint 1\. Look at the path`)

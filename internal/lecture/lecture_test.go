@@ -230,7 +230,7 @@ func TestVotesThatDifferOnlyByRoundingShareABar(t *testing.T) {
 }
 
 func TestNoCaptionCallsAFaultOverWhileRequestsFail(t *testing.T) {
-	failures := regexp.MustCompile(`\d ?% fail|✗ ?\d`)
+	failures := regexp.MustCompile(`(\d ?%|all) fail|✗ ?\d`)
 	over, failing := 0, 0
 	for _, slug := range []string{"replicated-service", "retry-storm", "thundering-herd", "circuit-breaker"} {
 		r := newRoom(t, slug).withoutEngine()

@@ -56,9 +56,9 @@ func inASCII(frame string) string {
 func TestPulledWorkMovesFromTheServerToItsCaller(t *testing.T) {
 	s := calling("client>source", "queue<source", "worker<queue")
 	frame := draw(viewOf(s), 80, 2, still)
-	require.Regexp(t, `client.*▶ ● source.*▷ ● queue.*▷ ● worker`, frame)
+	require.Regexp(t, `client.*▶ source.*▷ queue.*▷ worker`, frame)
 	require.Contains(t, frame, "▷ pulled")
-	require.Regexp(t, `> \* source.*\} \* queue`, inASCII(frame))
+	require.Regexp(t, `> source.*\} queue`, inASCII(frame))
 	require.NotContains(t, draw(viewOf(calling("client>web")), 80, 2, still), "pulled")
 
 	v := viewOf(calling("worker<queue"))
@@ -73,7 +73,8 @@ func TestPulledWorkMovesFromTheServerToItsCaller(t *testing.T) {
 func TestAPulledLinkShowsTheStateOfItsServer(t *testing.T) {
 	s := calling("worker<queue")
 	nodeIn(s, "queue").Health = telemetry.HealthDown
-	require.Regexp(t, `✗ queue.*[━─] +down .*▷ ● worker`, draw(viewOf(s), 100, 1, still))
+	require.Regexp(t, `✗ queue +down .*▷ worker`, draw(viewOf(s), 100, 1, still))
+	require.Contains(t, inked(viewOf(s), 100, 1, cell.Bad), "▷")
 }
 
 func TestNodesOfOneMachineAreFramedAtEverySize(t *testing.T) {
@@ -147,7 +148,7 @@ func TestAFocusHighlightsItsNodesAndDropsOthersOnlyForLackOfRoom(t *testing.T) {
 	require.Contains(t, draw(v, 100, 20, still), "search")
 	require.True(t, v.Fits(60, 2))
 	frame := draw(v, 60, 2, still)
-	require.Regexp(t, `web.*▶ ● db`, frame)
+	require.Regexp(t, `web.*▶ db`, frame)
 	require.Contains(t, frame, "4 more not shown")
 	require.NotContains(t, frame, "search")
 	v.Focus(nil)
@@ -186,15 +187,14 @@ func TestClicksReferToTheDrawnSizeAndNotToATriedOne(t *testing.T) {
 }
 
 func TestABarePictureHasNoFiguresAndNoMarks(t *testing.T) {
-	states := regexp.MustCompile(`[●‖] \d\b`) // how many nodes of a folded box are in a state
-	spark := func(string) []float64 { return []float64{1, 5, 9} }
+	states := regexp.MustCompile(`\d (running|paused)`) // how many nodes of a folded box are in a state
 	for _, lab := range []string{"hot-shard", "deadlines", "caching-layer", "etcd-locks", "signup-flow", "tracing"} {
 		m := recorded(t, lab)
 		for _, size := range [][2]int{{80, 7}, {64, 13}, {wide, high}, {200, 60}} {
 			v := topology.NewView(m)
 			draw(v, size[0], size[1], still)
-			frame := draw(v, size[0], size[1], topology.Picture{Bare: true, Spark: spark})
-			require.NotRegexp(t, `[^-×\d]\d|cpu|[▲★◆━•]`, states.ReplaceAllString(frame, ""), lab)
+			frame := draw(v, size[0], size[1], topology.Picture{Bare: true})
+			require.NotRegexp(t, `[^-×\d]\d|cpu|[▲★◆━▬•]`, states.ReplaceAllString(frame, ""), lab)
 			require.Contains(t, frame, "▶")
 		}
 	}

@@ -16,6 +16,8 @@ type Picture struct {
 	Filter string
 	// Bare leaves out all figures and what follows from them, such as marks and moving dots, for an open question.
 	Bare bool
+	// Withheld leaves out what a view of the lab would show too: states, shares, and how calls multiply and spread.
+	Withheld bool
 	// States reads the states that the lab's views declare for its nodes; nil leaves them out.
 	States *States
 }

@@ -69,16 +69,20 @@ func (v *View) factsOf(it *item, n *node) []fact {
 		if hasState {
 			facts = append(facts, state)
 		}
-		facts = append(facts, n.part(hasState, it.broker && n != v.memory.speaker(n.family))...)
+		facts = append(facts, n.election()...)
+		facts = append(facts, n.figures(hasState, it.broker && n != v.memory.speaker(n.family))...)
+		facts = append(facts, n.remarks(it)...)
+		if !l.key.withheld {
+			facts = slices.Concat(facts, n.share(), n.calls())
+		}
 		if !labelled && !it.broker {
 			facts = append(facts, n.requests()...)
 		}
-		facts = append(facts, n.remarks(it)...)
 	}
 	slices.SortStableFunc(facts, func(a, b fact) int { return cmp.Compare(b.urgency(), a.urgency()) })
 
 	facts = append(n.condition(), facts...)
-	if len(facts) == 0 {
+	if len(facts) == 0 && !l.key.bare {
 		facts = n.fallback()
 	}
 	l.facts[n.Name] = facts
@@ -163,7 +167,7 @@ func (n *node) results(labelled bool) (facts []fact) {
 		facts = append(facts, stress(cell.Warn, count+" waiting", count+" wait"))
 	}
 
-	if !labelled {
+	if !labelled || n.achieved > clearFactor*n.work.calls { // no line has this rate
 		facts = append(facts, sends(n.achieved))
 	}
 	if p99 := numfmt.Seconds(n.p99); n.p99 > 0 {
@@ -177,13 +181,13 @@ func (n *node) results(labelled bool) (facts []fact) {
 
 func sends(rate float64) fact { return say(cell.Plain, "sends "+numfmt.Rate(rate), numfmt.Rate(rate)) }
 
-// part returns what a node does for the pattern. The arguments are those of figures.
-func (n *node) part(hasState, spokenFor bool) []fact {
-	facts := slices.Concat(n.election(), n.figures(hasState, spokenFor))
-	if share := numfmt.Percent(n.work.share); n.work.share > 0 {
-		facts = append(facts, say(cell.Plain, share+" of the load", share+" of load", "share "+tight(share)))
+// share returns a node's part of the requests of its pool.
+func (n *node) share() []fact {
+	if n.work.share == 0 {
+		return nil
 	}
-	return append(facts, n.calls()...)
+	share := numfmt.Percent(n.work.share)
+	return []fact{say(cell.Plain, share+" of the load", share+" of load", "share "+tight(share))}
 }
 
 // election returns the role that a member of a cluster reports.

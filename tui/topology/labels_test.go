@@ -34,27 +34,31 @@ func callingEdge(calls ...call) *topology.View {
 // One caller has a long poll, which must never look like the latency of the other.
 func TestASharedLineNeverShowsTheLatencyOfOneOfItsLinks(t *testing.T) {
 	v := callingEdge(call{"client", 14, 0.2}, call{"kiosk", 1, 12})
+	v.Select("edge") // its lines show all their figures
 	for w := 30; w <= 120; w += 3 {
 		for h := 2; h <= 14; h++ {
 			frame := draw(v, w, h, still)
 			for row := range strings.Lines(frame) {
 				require.NotRegexp(t, `1[45]/s.*12s`, row, "\n%s", frame)
 			}
-			if strings.Contains(frame, "Σ") {
+			if strings.Contains(frame, "15/s") {
 				require.NotRegexp(t, `12s|200ms`, frame)
 			}
 		}
 	}
 	require.Regexp(t, `14/s  p99 200ms.*\n.* 1/s  p99 12s`, draw(v, wide, high, still), "each has its own line")
-	require.Contains(t, draw(v, wide, 2, still), "Σ 15/s")
+	require.Contains(t, draw(v, wide, 2, still), "15/s total")
 	v.Select("client")
-	require.Contains(t, draw(v, wide, 2, still), "Σ 15/s", "selecting a node hides no traffic")
+	require.Contains(t, draw(v, wide, 2, still), "15/s total", "selecting a node hides no traffic")
 }
 
 func TestTheLineOfReplicasSaysWhoseFiguresItHas(t *testing.T) {
 	both := callingEdge(call{"web-1", 10, 0.002}, call{"web-2", 20, 0.3})
+	require.NotContains(t, draw(both, wide, high, still), "p99", "a healthy line has only its rate")
+	both.Select("edge")
 	require.Contains(t, draw(both, wide, high, still), "30/s  p99 ≤300ms")
 	one := callingEdge(call{"web-1", 0, 0}, call{"web-2", 20, 0.3})
+	one.Select("edge")
 	require.Regexp(t, `(?s)from web-2.*p99 300ms|p99 300ms.*from web-2`, draw(one, wide, high, still))
 }
 

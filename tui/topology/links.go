@@ -66,14 +66,14 @@ type letteringKey struct {
 	scene            *scene
 	updates          int
 	selected, filter string
-	bare             bool
+	bare, withheld   bool
 	states           *States
 	focused          int
 }
 
 // letter prepares the lines and texts of a frame.
 func (v *View) letter(p Picture) {
-	key := letteringKey{v.scene, v.memory.updates, v.selected, p.Filter, p.Bare, p.States, v.focused}
+	key := letteringKey{v.scene, v.memory.updates, v.selected, p.Filter, p.Bare, p.Withheld, p.States, v.focused}
 	l := &v.lettering
 	if l.key == key {
 		clear(l.inBoxes)
@@ -89,7 +89,7 @@ func (v *View) letter(p Picture) {
 	}
 	l.label(v.scene)
 	l.faults = v.faultsForBoxes(p, l.onLines)
-	if !p.Bare && !v.memory.latest.FiguresOnly {
+	if !p.Bare && !p.Withheld {
 		l.states = p.States.facts(v.memory.latest)
 	}
 }

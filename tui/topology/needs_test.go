@@ -70,29 +70,12 @@ func TestOneDeadOfFiftyIsNamed(t *testing.T) {
 	m.Update(lab.Next())
 	for _, size := range [][2]int{{78, 12}, {98, 16}, {198, 50}} {
 		frame := draw(v, size[0], size[1], topology.Picture{Still: true})
-		require.Contains(t, frame, "✗ 1  ● 49")
-		require.Regexp(t, `✗ leaf-17 +down`, frame)
+		require.Regexp(t, `(?s)1 down.*✗ leaf-17.*killed`, frame)
+		require.Contains(t, frame, "×50")
 	}
 	require.Equal(t, "leaf-17", m.ByNeed()[0].Name)
 	v.Select("leaf-30")
 	require.Equal(t, "leaf-30", v.Selected(), "also if it is in a folded box")
-}
-
-func TestBrokersThatTalkToEachOtherAreOneBox(t *testing.T) {
-	lab, m, v := watched(synth.SignupFlow(), 0)
-	lab.Kill("kafka-2")
-	s := lab.Next()
-	for i := range s.Links {
-		s.Links[i].Requests = nil // their topics are unknown
-	}
-	m.Update(s)
-	require.Regexp(t, `✗ kafka-2 +down`, draw(v, 150, 50, topology.Picture{Still: true}))
-	v.Select("kafka-1")
-	v.Move(cell.South)
-	require.Equal(t, "kafka-2", v.Selected())
-	v.Fold()
-	require.NotContains(t, draw(v, 150, 50, topology.Picture{Still: true}), "×3")
-	require.Equal(t, "kafka-2", v.Selected())
 }
 
 // The node at its limit stands out in the box, on the link and in lists, and stays there if its load varies a little.

@@ -37,13 +37,13 @@ func TestThePictureOfARealLabShowsWhatItTeaches(t *testing.T) {
 		never         string
 	}{
 		{lab: "hot-shard", causes: []string{"shard-c"},
-			shows: []string{`▲ shard-c`, `hot: 2\.\d×`, `6\d/s.*\n.*✗ 4\d %.*\n.*p99 2\.\ds`}},
+			shows: []string{`▲ shard-c`, `hot: 2\.\d×`, `━ 6\d/s ━+▶┃ fails 4\d %`, `2\d % of the load`}},
 		{lab: "deadlines", causes: []string{"database"}, shows: []string{`▲ database`, `\d+ in queue`}},
-		{lab: "caching-layer", shows: []string{`hit 89 %`, `│ 242/s +┝━+ 242/s`}, never: "op/s"},
+		{lab: "caching-layer", shows: []string{`hit rate 89 %`, `┝━+ 242/s`}, never: "op/s"},
 		{lab: "etcd-locks", shows: []string{`contender-3.*\n.*holds the lock`}},
 		{lab: "https-sidecar", shows: []string{`TLS +\d+/s.*▶.*\d+/s.*▶`}, never: "╌"},
 		{lab: "signup-flow", shows: []string{`≡ choices`, `lag 86`, `≡ sign-ups`}},
-		{lab: "tracing", shows: []string{`╭ ● gateway`, `╭ ● stock`, `5 callers|called by 5`}},
+		{lab: "tracing", shows: []string{`╭ gateway`, `╭ stock`, `5 callers|called by 5`}},
 	} {
 		t.Run(c.lab, func(t *testing.T) {
 			m := recorded(t, c.lab)
@@ -51,6 +51,7 @@ func TestThePictureOfARealLabShowsWhatItTeaches(t *testing.T) {
 			for _, want := range c.shows {
 				require.Regexp(t, want, frame)
 			}
+			require.NotRegexp(t, `cpu|MB|GET|●`, frame)
 			if c.never != "" {
 				require.NotContains(t, frame, c.never)
 			}

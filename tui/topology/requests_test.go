@@ -27,8 +27,11 @@ func TestARetryStormShowsItsRatesAndItsCause(t *testing.T) {
 	frame := draw(v, wide, high, still)
 	require.Regexp(t, ` 8/s .* 24/s .* 72/s .* 216/s `, frame)
 	require.Empty(t, m.Strains(), "the cause is on a link")
-	require.Regexp(t, `↯ (delay )?300ms`, frame)
-	require.Contains(t, draw(v, narrow, low, still), "✗")
+	require.Regexp(t, `(?s)↯ delay.*300ms`, frame)
+	require.Equal(t, 3, strings.Count(frame, "calls ×3.0"), frame)
+	require.Equal(t, 1, strings.Count(frame, "all fail"), frame)
+	require.Regexp(t, `├─+▶.*├─+▶.*┝━+▶.*┝▬+`, frame, "the lines get thicker")
+	require.Regexp(t, `(?s)all fail.*↯ delay`, draw(v, narrow, low, still))
 }
 
 func TestAnIncidentShowsTheFiguresOfAStormButNoSuspect(t *testing.T) {
@@ -45,7 +48,8 @@ func TestAnIncidentShowsTheFiguresOfAStormButNoSuspect(t *testing.T) {
 			m.Update(s)
 		}
 		frame := draw(v, wide, high, still)
-		require.Regexp(t, `(?s)216/s.*✗ 100 %`, frame)
+		require.Contains(t, frame, "216/s")
+		require.Equal(t, hidden, strings.Count(frame, "all fail") == 5, "the start of the failures is no hint:\n%s", frame)
 		require.Equal(t, hidden, !strings.Contains(frame, "▲ database"))
 		require.Equal(t, hidden, len(m.Strains()) == 0)
 
@@ -64,7 +68,7 @@ func TestAnIncidentShowsTheFiguresOfAStormButNoSuspect(t *testing.T) {
 
 func TestALinkSaysWhatIsKnownAboutItsRequests(t *testing.T) {
 	for want, r := range map[string]telemetry.Requests{
-		"60/s  ✗ 26 %  p99 2.1s": {Protocol: "http", Rate: 60, ErrorRate: new(0.26),
+		"60/s  26 % fail": {Protocol: "http", Rate: 60, ErrorRate: new(0.26),
 			Latency: telemetry.Latency{P99: 2.1}},
 		"TLS  60/s":     {Protocol: telemetry.ProtocolTLS, Rate: 60},
 		"unknown  60/s": {Protocol: telemetry.ProtocolUnknown, Rate: 60},
@@ -85,7 +89,7 @@ func TestFoldedReplicasAddUp(t *testing.T) {
 	lab, m, v := watched(synth.Leaves(50), 3)
 	lab.Kill("leaf-17")
 	m.Update(lab.Next())
-	require.Regexp(t, `2k/s.*\n.*✗ 2.0 %`, draw(v, wide, high, still))
+	require.Regexp(t, `2k/s  2.0 % fail`, draw(v, wide, high, still))
 }
 
 func TestThePictureFollowsTheMessages(t *testing.T) {
@@ -154,7 +158,7 @@ func TestALongPipelineContinuesInTheNextRow(t *testing.T) {
 	frame := draw(v, wide, high, still)
 	t.Log("\n" + frame + "\n" + draw(topology.NewView(m), narrow, low, still))
 	require.False(t, v.Larger())
-	for _, want := range append(wanted, "kafka-3", "lag 3", "40/s") {
+	for _, want := range append(wanted, "kafka-3", "lag 3", "40 msg/s") {
 		require.Contains(t, frame, want)
 	}
 }

@@ -2,6 +2,7 @@ package topology_test
 
 import (
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -52,7 +53,7 @@ func TestMotionGoesFromTheClientToTheLeaves(t *testing.T) {
 	_, _, v := watched(synth.ShardedRedis(), 3)
 	dots := func(phase int) (columns []int) {
 		for line := range strings.SplitSeq(draw(v, 120, 20, topology.Picture{Phase: phase}), "\n") {
-			if strings.Contains(line, "500/s  ") { // the client's link
+			if strings.Contains(line, " 500/s ") { // the client's link
 				for i, c := range []rune(line) {
 					if c == '•' {
 						columns = append(columns, i)
@@ -194,7 +195,7 @@ func TestStatesDifferWithoutColourAndWithoutUnicode(t *testing.T) {
 		require.Empty(t, seen[letter], "%s looks like %s", mark.Word, seen[letter])
 		seen[letter] = mark.Word
 	}
-	for _, symbol := range []rune{topology.FaultMark, '★', '◆', '◇', '◌', '•', '▶', '◀'} {
+	for _, symbol := range []rune{topology.FaultMark, '★', '◆', '◇', '◌', '•', '▶', '◀', '▬', '╍'} {
 		require.NotEqual(t, byte('?'), cell.ASCII(symbol), "%c", symbol)
 	}
 }
@@ -218,7 +219,8 @@ func TestASelectedNodeTurnsRedIfItDiesAndStaysSelected(t *testing.T) {
 		for y, row := range strings.Split(c.Encode(&cell.Palette{Plain: true}), "\n") {
 			if before, _, found := strings.Cut(row, " redis-2"); found {
 				x := cell.Width(before)
-				return c.At(x-3, y).Style.FG, c.At(x+1, y).Style.BG == cell.Chosen
+				corner := slices.Index([]rune(row), '┏')
+				return c.At(corner, y).Style.FG, c.At(x+1, y).Style.BG == cell.Chosen
 			}
 		}
 		return cell.Plain, false

@@ -35,19 +35,19 @@ func (t try) selecting(node string) try {
 
 var knownCases = map[string][]knownCase{
 	"sharded-redis": {{try: switching(injected("kill", "redis-2"), "eject"), after: 10 * time.Second,
-		shows: `(?s)^[^\n]*errors (<?\d(\.\d)?|1\d) %.*✗ kill redis-2`}},
+		shows: `(?s)^[^\n]*errors (<?\d(\.\d)?|1\d) %.*✗ redis-2.*killed`}},
 	"caching-layer": {{try: injected("kill", "front"), after: 25 * time.Second,
 		shows: `(?s)front page +▚ failed.*traffic visitors`}},
 	"ten-percent-experiment": {
-		{try: delayed("nginx->web-v2", "1ms"), after: 15 * time.Second, shows: `▲ web-v2 fails`},
-		{try: delayed("nginx->web-v2", "100ms"), after: 10 * time.Second, shows: `▲ web-v2 fails`},
-		{try: delayed("client->nginx", "20ms"), after: 10 * time.Second, shows: `▲ web-v2 fails`},
+		{try: delayed("nginx->web-v2", "1ms"), after: 15 * time.Second, shows: `(?s)▲ web-v2 .*fails`},
+		{try: delayed("nginx->web-v2", "100ms"), after: 10 * time.Second, shows: `(?s)▲ web-v2 .*fails`},
+		{try: delayed("client->nginx", "20ms"), after: 10 * time.Second, shows: `(?s)▲ web-v2 .*fails`},
 		{try: injected("kill", "web-v2"), after: 12 * time.Second, shows: `both +█ ok \d\d %`},
 	},
 	"replicated-shards": {{try: injected("kill", "shard-b-1", "shard-b-2"), after: 8 * time.Second,
-		shows: `(?s)✗ 2 failed.*[─━] down [─━]`, never: `3 failed|▲ root`}},
+		shows: `(?s)✗ 2 failed.*✗ shard-b.*killed`, never: `3 failed|▲ root`}},
 	"etcd-locks": {{try: injected("pause", "contender-1"), after: 25 * time.Second,
-		shows: `(?s)owners 2.*━ (9\.\d|1\d)/s  p99 ≤?\d+ms.*more than one owner`, never: `1 failed|failing`}},
+		shows: `(?s)owners 2.*[─━] (9\.\d|1\d)/s [─━].*more than one owner`, never: `1 failed|failing`}},
 	"config-sidecar": {{try: injected("kill", "etcd").selecting("app"), after: 6 * time.Second,
 		shows: `used by .*client +visitors: p99`, never: `used by .*others:`}},
 	"multi-worker": {

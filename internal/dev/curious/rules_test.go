@@ -34,8 +34,8 @@ type frame struct {
 }
 
 var (
-	nodeTitle  = regexp.MustCompile(`[●○◐▲✗‖■◌] ([a-z][a-z0-9-]*)`)
-	linkFault  = regexp.MustCompile(`↯|✗ (cut|partition|isolate|\d+(/|\||,|->)\d)`)
+	nodeTitle  = regexp.MustCompile(`[!◐▲✗‖■◌] ([a-z][a-z0-9-]*)`)
+	linkFault  = regexp.MustCompile(`↯|[✗╍] ?(cut|partition|isolate)`)
 	unmeasured = regexp.MustCompile(`not measured|no data`)
 	idleLink   = regexp.MustCompile(`\b(idle|silent)\b`)
 	emptyView  = regexp.MustCompile(`\bnone\b`)

@@ -177,14 +177,13 @@ func fitsItsExercise(t *testing.T, s scene) {
 var (
 	// figureWithUnit matches a number in a frame, with a percent sign or /s.
 	figureWithUnit = regexp.MustCompile(`(\d+(?:\.\d+)?) ?(%|/s)`)
-	processorUsage = regexp.MustCompile(`cpu [\d.]+ ?%`)
 )
 
 // givenAway returns how the picture that goes with the question shows the answer, or "".
 func givenAway(t *testing.T, s scene) string {
 	picture, err := s.asking(t.Context(), wideColumns)
 	require.NoError(t, err)
-	figures := figureWithUnit.FindAllStringSubmatch(processorUsage.ReplaceAllString(textOf(picture), ""), -1)
+	figures := figureWithUnit.FindAllStringSubmatch(textOf(picture), -1)
 	if s.script.Covered {
 		require.Empty(t, figures)
 		require.NotContains(t, textOf(picture), "▲")

@@ -67,11 +67,11 @@ func scroll(s *pane.Scroll, msg tea.Msg, down int) bool {
 
 // legend explains the symbols of the topology.
 var legend = [][2]string{
-	{"● ◐ ▲ ✗", "ready, starting, failing, down"}, {"‖ ■ ○ ◌", "paused, exited, no probe, removed"},
-	{"★ ◆ ◇", "leader, owner, shard or replica"}, {"━▶ ─▶", "busy link, link in use"},
+	{"✗ ▲ !", "down, causes trouble, has a warning"}, {"◐ ‖ ■ ◌", "starting, paused, exited, removed"},
+	{"★ ◆ ≡", "leader, owner, Kafka topic"}, {"─▶ ━▶ ▬▶", "link in use, busy, multiplied"},
 	{"─▷ ╔═╗", "fetched work, one machine"},
-	{"╌▶ silent", "declared, but unused"}, {"+12kB/s", "used, but not declared"},
-	{"✗ cut ↯", "a fault on a link or node"}, {"≡ ▁▃█▄", "Kafka topic, recent CPU usage"},
+	{"╌▶ silent", "declared, but unused"}, {"calls ×3.0", "calls for each request that it gets"},
+	{"✗ cut ↯", "a fault on a link or node"}, {"╍╍╍", "a partition between members"},
 	{"from web-2", "only this replica uses the link"}, {"checks", "only health checks and heartbeats"},
 	{"HTTP", "plain HTTP behind a TLS server"}, {"db ↓ ↳ db", "the topology continues below"},
 }

@@ -30,11 +30,8 @@ type Graph struct {
 // Draw draws the topology, whose dots move without a new frame.
 func (g Graph) Draw(r cell.Region) {
 	g.Screen.Animate(r, func(r cell.Region) {
-		p := topology.Picture{Phase: g.Screen.Phase, Still: g.Screen.Still, Filter: g.Filter, Bare: g.Bare}
-		if !g.Lab.ViewsWithheld() {
-			p.States = g.Lab.Views.States
-		}
-		g.Lab.Graph.Draw(r, p)
+		g.Lab.Graph.Draw(r, topology.Picture{Phase: g.Screen.Phase, Still: g.Screen.Still, Filter: g.Filter,
+			Bare: g.Bare, Withheld: g.Lab.ViewsWithheld(), States: g.Lab.Views.States})
 	})
 }
 
