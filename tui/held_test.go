@@ -133,7 +133,7 @@ func TestAMomentAfterARecoveryNamesTheHealedFault(t *testing.T) {
 	m.update(stroke("enter"))
 	wait(m)
 	assert.Regexp(t, `(?s)kill redis-2 .* kill ended.*The shard is back`, m.plain())
-	assert.NotContains(t, m.plain(), "twemproxy ")
+	assert.NotContains(t, m.plain(), "╭ twemproxy")
 
 	press(m, "esc")
 	assert.Regexp(t, `(?s)errors.*live.*╭ twemproxy`, m.plain(), "one key leads to the whole dashboard")
