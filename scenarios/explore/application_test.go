@@ -42,6 +42,7 @@ type application struct {
 	buffers      bool          // while the queue is killed, an api keeps its requests until it is back
 	noisy        bool          // the worker always has a long poll at db, and a third of its requests to the queue fail
 	silentDNS    bool          // looking up a killed node takes ten seconds
+	pollsRarely  bool          // nginx calls db every five seconds
 	logsLate     bool          // an api logs the death of db during the next fault
 
 	mu           sync.Mutex
@@ -144,7 +145,11 @@ func (a *application) snapshot(since time.Time, total *telemetry.Traffic) teleme
 	}
 	call("worker", "queue", jobs, 0, 0)
 	call("worker", "db", 5*jobs, 0, 0) // the busiest link to db
-	call("nginx", "db", 0, 0, 0)       // it was used once
+	var polls uint64
+	if a.pollsRarely && total.TotalSent%(10*requests) == 3*requests {
+		polls = 1
+	}
+	call("nginx", "db", polls, 0, 0) // it was used once
 	if a.noisy {
 		s.Links = s.Links[:len(s.Links)-3]
 		call("worker", "queue", 21, 7, 0)

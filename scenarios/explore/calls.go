@@ -81,6 +81,18 @@ func (e *explorer) regular(begin time.Time) []link {
 	})
 }
 
+// noteUnchecked notes the links that a trial can interrupt, and that are in use, but not regularly. Their silence after
+// the fault would prove nothing.
+func (e *explorer) noteUnchecked(t Trial, begin time.Time) {
+	sinceRest := used(e.watcher.Between(e.usual[0].Time.Add(-1), begin))
+	for _, l := range e.exposed(t, sinceRest.links()) {
+		from, _ := nodeOf(e.healthy, l.from)
+		if isTarget(from) && sinceRest.calls(l, sinceRest) > 0 && !slices.Contains(e.inUse, l) {
+			e.unchecked = append(e.unchecked, l.from+arrow+l.to)
+		}
+	}
+}
+
 // nodes returns the nodes of a trial's target: one node, a pair, or both ends of a link.
 func (t Trial) nodes() []string {
 	return strings.Split(strings.Replace(t.Target, and, arrow, 1), arrow)

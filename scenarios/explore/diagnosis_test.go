@@ -22,6 +22,12 @@ func TestAnApplicationWithoutFlawsIsNotBlamed(t *testing.T) {
 	require.Len(t, r.Findings, 3)
 	require.Empty(t, r.Broken+r.Repair+r.Stopped)
 	require.Empty(t, r.Unconfirmed)
+	require.Empty(t, r.Unchecked)
+}
+
+func TestALinkThatIsTooRareToCheckIsNamed(t *testing.T) {
+	r := (&application{pollsRarely: true}).explore(t, Options{}, "kill db")
+	require.Equal(t, []string{"nginx->db"}, r.Unchecked)
 }
 
 func TestANodeThatExitsIsAWeakPointWithoutAHealthcheck(t *testing.T) {

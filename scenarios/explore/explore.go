@@ -157,6 +157,8 @@ type Result struct {
 	Untried []Trial `json:"untried"`
 	// Unused are the links that were not tried, because they carried nothing in the healthy lab.
 	Unused []string `json:"unused_links,omitempty"`
+	// Unchecked are the links that a fault could interrupt, but that are used too seldom to tell whether they recover.
+	Unchecked []string `json:"unchecked_links,omitempty"`
 	// Stopped is the reason why Run ended early, or "".
 	Stopped string `json:"stopped,omitempty"`
 	// Refused are the connections to the outside that the private copy has tried to open.
@@ -242,6 +244,7 @@ func Run(ctx context.Context, lab Lab, trials []Trial, o Options) (Result, error
 	r.Seconds = w.Now().Sub(r.Start).Seconds()
 	r.Strain = hostload.Of(w.Since(time.Time{})).Warning()
 	r.ClientLimit = slices.Compact(slices.Sorted(slices.Values(e.atClientLimit)))
+	r.Unchecked = slices.Compact(slices.Sorted(slices.Values(e.unchecked)))
 	r.AtRest = new(hostload.Of(e.usual))
 	r.Findings = findings(r)
 	return r, nil
@@ -312,6 +315,7 @@ type explorer struct {
 
 	brokenBefore  []Violation // at rest
 	atClientLimit []string    // the workloads that reached a limit of the client, once for each try
+	unchecked     []string    // the links whose recovery a try has not checked
 	earlier       []string    // the nodes of the latest fault on another target
 	current       Trial
 	// disturbed is why the lab can no longer be compared with its baseline, or "".

@@ -67,6 +67,7 @@ func (e *explorer) served(ctx context.Context, from, to time.Time) bool {
 func (e *explorer) aftermath(ctx context.Context, o *Outcome, begin, healed time.Time) error {
 	e.inUse = e.regular(begin)
 	exposed := e.exposed(o.Trial, e.inUse)
+	e.noteUnchecked(o.Trial, begin)
 	took, recovered, err := e.recovery(ctx, healed, exposed)
 	if err != nil {
 		return err

@@ -183,6 +183,9 @@ func tellLimits(con *console.Console, r explore.Result, restart bool) {
 	if len(r.Unused) > 0 {
 		con.Say("not tried, because they carry nothing: %s", strings.Join(r.Unused, ", "))
 	}
+	if len(r.Unchecked) > 0 {
+		con.Say("recovery not checked, because they are used too seldom: %s", strings.Join(r.Unchecked, ", "))
+	}
 	untried := "not tried: " + plural.Count(len(r.Untried), "fault")
 	switch {
 	case len(r.Untried) == 0:
