@@ -79,7 +79,8 @@ type follower struct {
 }
 
 // FollowCalls completes a round that both sides have played, while their copies still run. It waits until each side has
-// made its calls again, or has had a fair time for that. The control comes first in each pair. The error is that of ctx.
+// made its calls again, or has had a fair time for that. The control comes first in each pair. The error is that of
+// ctx.
 func (p Plan) FollowCalls(ctx context.Context, earlier [2]Side, both [2]Round, tell func(string)) ([2]Round, error) {
 	if both[0].running.seen == nil || both[1].running.seen == nil {
 		return both, nil
@@ -161,7 +162,6 @@ func (f *follower) isFirst() bool { return len(f.earlier[0].Rounds) == 0 }
 func (f *follower) waitFor(side int, a work.Absence) time.Duration {
 	rounds := slices.Concat(f.earlier[0].Rounds, f.earlier[1].Rounds)
 	isHopeful := !slices.ContainsFunc(rounds, func(r Round) bool { return slices.ContainsFunc(r.absent, isOwed) })
-	comesAgain := slices.ContainsFunc(rounds, func(r Round) bool { return r.use.MadeAgain(a.Call) })
 
 	switch {
 	case a.IsDropped && side == 1 && isHopeful: // the change may only have made the call rare
@@ -170,14 +170,32 @@ func (f *follower) waitFor(side int, a work.Absence) time.Duration {
 		return 2 * rareWait
 	case !a.IsDue:
 		return 0
+	case hasStopped(a) && f.both[side].isBroken():
+		return f.patience()
 	case hasStopped(a):
 		return max(rareWait, f.patience())
 	case a.Missed > 0:
 		return max(longestWait, f.patience())
-	case isHopeful, comesAgain:
+	case isHopeful, f.mayComeAgain(side, a.Call):
 		return max(rareWait, f.patience())
 	}
 	return 0
+}
+
+// mayComeAgain reports whether a side has made a call again in an earlier round. If this round has not seen the call
+// before the fault, a side must have made it again in each of them: otherwise, it is too rare to wait for.
+func (f *follower) mayComeAgain(side int, c work.Call) bool {
+	control, own := f.earlier[0], f.earlier[1]
+	if f.both[side].use.MadeBefore(c) {
+		return control.makesAgain(c) || own.makesAgain(c)
+	}
+
+	for i, r := range control.Rounds {
+		if !r.use.MadeAgain(c) && !own.Rounds[i].use.MadeAgain(c) {
+			return false
+		}
+	}
+	return true
 }
 
 func isOwed(a work.Absence) bool { return a.IsDue || a.IsDropped }

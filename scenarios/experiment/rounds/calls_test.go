@@ -86,12 +86,20 @@ func TestACallWhoseNameOnlyShowsAfterTheFaultIsFollowedToo(t *testing.T) {
 	assert.Equal(t, expect.Fails, v.Passes)
 	assert.Contains(t, v.Notes[0].Text, "web no longer gets answers to SELECT jobs from db")
 
+	for seed := range uint64(4) {
+		v, _ = gated(t, changing("web"), seed, control, prepared(site(poll("web", 5).dying(Min))))
+		assert.Equal(t, expect.Unknown, v.Passes, "it only dies in the last round")
+	}
+
+	backlog := activity{link: "web db", call: "INSERT errors", every: 1, from: faultAt, until: healedAt + 8}
+	renamed := activity{link: "web db", call: "SELECT tasks", every: 5}
 	counting := activity{link: "web db", call: "UPDATE visits", every: 0.25}
 	for name, sides := range map[string][2]project{
-		"the same":           {site(poll("web", 5)), site(poll("web", 5))},
-		"a new poll":         {site(), site(poll("web", 5))},
-		"another table":      {site(poll("web", 5)), site(activity{link: "web db", call: "SELECT tasks", every: 5})},
-		"one statement less": {site(counting), site()},
+		"the same":                  {site(poll("web", 5)), site(poll("web", 5))},
+		"a new poll":                {site(), site(poll("web", 5))},
+		"another table":             {site(poll("web", 5)), site(renamed)},
+		"no backlog to catch up on": {site(backlog), site()},
+		"one statement less":        {site(counting), site()},
 	} {
 		v, _ := gated(t, changing("web"), 1, prepared(sides[0]), prepared(sides[1]))
 		assert.Equal(t, "no harm", wordsOf(v), name)
@@ -130,7 +138,9 @@ func TestWhatCannotBeJudgedPassesAndIsNamed(t *testing.T) {
 		"web -> db (SELECT backlog): only the control uses it":         {site(fallback), site()},
 		"web -> ads: not checked, because it is optional":              {site(ads), optional},
 		"web -> db (SELECT settings): not checked, because it is":      {site(settings), site(cached)},
-		"worker -> db-1: not checked":                                  {site(primary), site(primary.dying(everyRound...), standby)},
+		"worker -> db-1: not checked": {
+			site(primary), site(primary.dying(everyRound...), standby),
+		},
 	} {
 		v, _ := gated(t, changing("web"), 1, sides[0], sides[1])
 		assert.Equal(t, "no harm", wordsOf(v), want)
@@ -157,7 +167,7 @@ func TestALinkThatFallsOutOfUseMustBeRemovedOnPurpose(t *testing.T) {
 	undeclared.more = []string{"worker"}
 	optional.more, optional.optional = []string{"mail"}, "mail"
 	failing := poll("web", 5)
-	failing.fails = true
+	failing.failsFrom = 0.1
 
 	for _, c := range []struct {
 		before, after project
@@ -190,6 +200,12 @@ func TestOnlyTheFirstRoundWaitsForCallsThatNeverCome(t *testing.T) {
 	_, waits := gated(t, changing("web"), 1, p, p)
 	require.Equal(t, rareWait.Seconds()-(playedAt-healedAt), waits[0])
 	require.LessOrEqual(t, slices.Max(waits[1:]), 2.5)
+}
+
+func TestOnlyOneRoundWaitsInVainForACallThatTheFirstOneHasSeenByLuck(t *testing.T) {
+	p := site(activity{link: "web db", call: "DELETE sessions", every: endAt, first: 45, onlyIn: []int{1}})
+	v, waits := gated(t, changing("web"), 1, p, p)
+	require.Equal(t, []any{"no harm", []float64{0, 0, 0}}, []any{wordsOf(v), waits[2:]})
 }
 
 func TestSimulatedCallsAtRandomTimesRarelyPreventAPass(t *testing.T) {
@@ -252,5 +268,6 @@ func TestTheNamesOfCallsAreReadWithoutSecrets(t *testing.T) {
 	seen := Watch(t.Context(), lab, strings.NewReplacer("plum", "xxxxx").Replace)
 	seen.Close()
 
-	require.Equal(t, []telemetry.Exchange{{Operation: "GET /xxxxx/jobs", Name: "GET xxxxx:<id>"}}, seen.Last().Exchanges)
+	want := []telemetry.Exchange{{Operation: "GET /xxxxx/jobs", Name: "GET xxxxx:<id>"}}
+	require.Equal(t, want, seen.Last().Exchanges)
 }

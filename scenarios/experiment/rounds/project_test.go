@@ -12,6 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/judge/invariant"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 )
@@ -37,8 +38,9 @@ type activity struct {
 	isRandom    bool    // every is the mean
 	from, until float64 // it only happens in this part of the round
 	diesIn      []int   // the rounds, from 1, in which it ends once the fault has begun
+	onlyIn      []int   // the rounds in which it happens; the default is all
 	backoff     float64 // how long it pauses after the healing
-	fails       bool    // even without the fault
+	failsFrom   float64 // the time from which it gets errors, or 0
 	isPrepared  bool    // it has no name until the fault breaks its connection
 	isKeepAlive bool    // it consists of packets without data
 }
@@ -50,6 +52,9 @@ type project struct {
 	dependsOn []string // as "FROM TO"
 	optional  string
 	completed string
+
+	failed []float64 // of 200 requests, by round; the default is 15
+	breaks [][]int   // for each invariant, the rounds in which it is broken
 }
 
 var (
@@ -68,6 +73,10 @@ func (a activity) dying(rounds ...int) activity {
 }
 
 func (a activity) times(round int, r *rand.Rand) (times []float64) {
+	if a.onlyIn != nil && !slices.Contains(a.onlyIn, round) {
+		return nil
+	}
+
 	next := func() float64 { return a.every }
 	at := cmp.Or(a.first, a.every*r.Float64())
 	if a.isRandom {
@@ -91,8 +100,9 @@ func (p project) nodes() (nodes []telemetry.Node) {
 	}
 
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
-		n := telemetry.Node{Name: name, Service: name, Phase: engine.PhaseRunning, Health: telemetry.HealthReady}
-		n.Kind, _, _ = strings.Cut(name, "-")
+		n := telemetry.Node{Name: name, Phase: engine.PhaseRunning, Health: telemetry.HealthReady}
+		n.Service, _, _ = strings.Cut(name, ".")   // a replica
+		n.Kind, _, _ = strings.Cut(n.Service, "-") // a service of the same kind
 		switch name {
 		case "client":
 			n.Role = "client"
@@ -121,7 +131,8 @@ func (a activity) carry(l *telemetry.Link, at float64) []telemetry.Exchange {
 	}
 
 	l.Requests = &telemetry.Requests{Protocol: "postgresql"}
-	e := telemetry.Exchange{From: l.From, To: l.To, Protocol: "postgresql", Name: a.call, Failed: a.fails}
+	hasFailed := a.failsFrom > 0 && at >= a.failsFrom
+	e := telemetry.Exchange{From: l.From, To: l.To, Protocol: "postgresql", Name: a.call, Failed: hasFailed}
 	e.Operation, _, _ = strings.Cut(a.call, " ")
 	if a.isPrepared && at < faultAt {
 		e.Name = e.Operation + " (unknown table)"
@@ -167,7 +178,17 @@ func second(at float64) time.Time { return origin.Add(time.Duration(at * float64
 
 // played returns a round as Play does.
 func (p project) played(round int, random *rand.Rand) Round {
-	r := roundOf(figures{60, 0.02, 0})
+	r := roundOf(figures{15, 0.02, 0})
+	if p.failed != nil {
+		r = roundOf(figures{p.failed[(round-1)%len(p.failed)], 0.02, 0})
+	}
+	r.Invariants = make([]invariant.Reading, max(len(p.breaks), 2))
+	for k, rounds := range p.breaks {
+		if slices.Contains(rounds, round) {
+			r.Invariants[k].Excess = 1
+		}
+	}
+
 	r.Healthy.Trial.From, r.Trial.Began = second(healthyAt), second(faultAt)
 	r.running = running{observe.Recorded(p.snapshots(round, random)), second(healedAt), second(playedAt)}
 	return r

@@ -33,19 +33,20 @@ type Yardstick struct {
 
 	// MayBypass reports whether the lab may do without some services.
 	MayBypass func(services ...string) bool
-	// Regular are the calls that the other lab is known to make again and again. The lab may owe them
-	// even if it was not seen to make them before the fault.
+	// Regular are the calls that the other lab is known to make again and again. The lab may owe them even if it was
+	// not seen to make them before the fault.
 	Regular Pace
 }
 
 // Pace has the longest time between two occasions of each call.
 type Pace map[Call]time.Duration
 
-// Learn adds the calls that a lab has repeated after the fault.
+// Learn adds the calls that a lab has kept making after the fault, for longer than it was watched before the fault.
+// That leaves out the calls with which it only catches up.
 func (p Pace) Learn(u Use) {
 	for c, h := range u.calls {
-		if gap := h.after.longestGap(); gap > 0 {
-			p[c] = max(p[c], gap)
+		if times := h.after.times; len(times) > 1 && times[len(times)-1].Sub(times[0]) > u.Fault.Sub(u.Healthy) {
+			p[c] = max(p[c], h.after.longestGap())
 		}
 	}
 }

@@ -78,16 +78,22 @@ const (
 // carriesData reports whether a link has carried more than acknowledgements, keep-alive probes and attempts to connect
 // since an earlier Snapshot.
 func carriesData(earlier, l telemetry.Link) bool {
-	sent, replies := rise(earlier.Forward.Packets, l.Forward.Packets), rise(earlier.Backward.Packets, l.Backward.Packets)
+	sent, replies := rise(earlier.Forward, l.Forward), rise(earlier.Backward, l.Backward)
 	if l.Protocol == "udp" {
-		return sent > 0
+		return sent.Packets > 0
+	}
+	if l.Protocol != "tcp" || replies.Packets == 0 {
+		return false
 	}
 
-	sentBytes, replyBytes := rise(earlier.Forward.Bytes, l.Forward.Bytes), rise(earlier.Backward.Bytes, l.Backward.Bytes)
-	hasReply := replyBytes > ackSize*(replies-1)+synSize
-	isAccepted := sentBytes > synSize*sent && replyBytes >= ackSize*replies
-	return l.Protocol == "tcp" && replies > 0 && (hasReply || isAccepted)
+	hasReply := replies.Bytes > ackSize*(replies.Packets-1)+synSize
+	isAccepted := sent.Bytes > synSize*sent.Packets && replies.Bytes >= ackSize*replies.Packets // a reset is smaller
+	return hasReply || isAccepted
 }
 
-// rise returns by how much a counter has risen. One that has started again has not.
-func rise(earlier, now uint64) uint64 { return now - min(earlier, now) }
+// rise returns by how much the counters of a flow have risen. One that has started again has not.
+func rise(earlier, now telemetry.LinkFlow) telemetry.LinkFlow {
+	return telemetry.LinkFlow{
+		Packets: now.Packets - min(earlier.Packets, now.Packets), Bytes: now.Bytes - min(earlier.Bytes, now.Bytes),
+	}
+}

@@ -50,7 +50,7 @@ func (o *occasions) longestGap() (gap time.Duration) {
 	return gap
 }
 
-// isPeriodic reports whether there are at least three occasions, at equal intervals.
+// isPeriodic reports whether there are at least three occasions, at equal intervals. A burst of calls is not.
 func (o *occasions) isPeriodic() bool {
 	longest := o.longestGap()
 	for i := 1; i < len(o.times); i++ {
@@ -58,7 +58,7 @@ func (o *occasions) isPeriodic() bool {
 			return false
 		}
 	}
-	return len(o.times) >= 3
+	return len(o.times) >= 3 && longest > 2*moment
 }
 
 // traits is what is known about a link besides its calls.
