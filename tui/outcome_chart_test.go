@@ -153,8 +153,9 @@ func TestOneSpikeDoesNotSetTheScaleOfTheLatency(t *testing.T) {
 func TestTheTimelineShowsTheDeclaredOutcomeAndNoEmptyRows(t *testing.T) {
 	declared := format.Outcome{Figures: []format.OutcomeFigure{
 		{Name: "backlog", Value: "stat:queued", Unit: "jobs", BadIf: "> 30", Bad: "{value} wait"}}}
+	session := Session{Outcome: declared, Views: queueViews[1:]}
 	timeline := func(seconds int) string {
-		_, lines := drawnTimeline(charted(t, Session{Outcome: declared}, seconds, func(i int, s *telemetry.Snapshot) {
+		_, lines := drawnTimeline(charted(t, session, seconds, func(i int, s *telemetry.Snapshot) {
 			slowShop(i, s)
 			s.Traffic = nil
 			if i >= 30 {
@@ -165,7 +166,7 @@ func TestTheTimelineShowsTheDeclaredOutcomeAndNoEmptyRows(t *testing.T) {
 	}
 
 	assert.Regexp(t, `(?s)backlog .* 90 jobs\n.*limit 30`, timeline(29))
-	assert.NotRegexp(t, `requests|latency`, timeline(29))
+	assert.NotRegexp(t, `requests|latency|queue`, timeline(29), "there is no traffic, and the view has the same row")
 	assert.Regexp(t, `(?s)backlog .* not measured\n.*█·+\n`, timeline(38))
 }
 

@@ -28,9 +28,11 @@ type View struct {
 	// Archive has the requests that were taken from the Snapshots. It may be nil.
 	Archive *feed.Archive
 
-	series  []placed
-	palette *palette
-	mistake error // in a declaration that was not checked, such as that of a recording
+	declared format.View // with its own units
+	series   []placed
+	palette  *palette
+	reduced  *View // see Without
+	mistake  error // in a declaration that was not checked, such as that of a recording
 
 	surveyed time.Time // the last Snapshot whose parts and rows are known
 	newest   *table    // its table
@@ -51,9 +53,9 @@ type View struct {
 
 // New returns the view for a declaration.
 func New(declared format.View) *View {
-	declared = inBaseUnits(declared)
-	v := &View{View: declared, palette: newPalette(declared.Tones), tables: map[int64]*table{}}
-	v.series, v.mistake = place(declared.Series)
+	v := &View{View: inBaseUnits(declared), declared: declared, tables: map[int64]*table{}}
+	v.palette = newPalette(declared.Tones)
+	v.series, v.mistake = place(v.Series)
 	return v
 }
 

@@ -3,8 +3,10 @@ package mechanism
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	charted "github.com/ddsctl/ddsctl/tui/history"
@@ -73,6 +75,30 @@ func (v *View) alone(past history) Picture {
 		return remarks
 	}
 	return Picture{Rows: v.height(rows), Tallest: v.height(rows * t.tallest), body: body}
+}
+
+// Without returns a history without the rows that would repeat a figure of the lab's outcome, or nil if no row is left.
+// It returns any other view as it is.
+func (v *View) Without(figures []format.OutcomeFigure) *View {
+	repeats := func(s format.Series) bool {
+		isOneRow := !strings.Contains(s.Row+s.Part, "{")
+		return isOneRow && slices.ContainsFunc(figures, func(f format.OutcomeFigure) bool {
+			return f.Value == s.Value && f.Total == ""
+		})
+	}
+	if v.Draw != drawHistory || !slices.ContainsFunc(v.Series, repeats) {
+		return v
+	}
+
+	declared := v.declared
+	declared.Series = slices.DeleteFunc(slices.Clone(declared.Series), repeats)
+	if len(declared.Series) == 0 {
+		return nil
+	}
+	if v.reduced == nil || !slices.Equal(v.reduced.declared.Series, declared.Series) {
+		v.reduced = New(declared)
+	}
+	return v.reduced
 }
 
 // cachedBlock is the block for the Snapshots from one time to another.

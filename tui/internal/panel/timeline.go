@@ -60,7 +60,10 @@ func (t Timeline) plan(blockOf func(*mechanism.View) timeline.Block) (p timeline
 	if !t.Lab.ViewsWithheld() {
 		p.Outcome = users.Figures()
 		for _, v := range t.Views {
-			p.Views = append(p.Views, blockOf(v))
+			rest := v.Without(t.Lab.Feed.Session.Outcome.Figures)
+			if rest != nil {
+				p.Views = append(p.Views, blockOf(rest))
+			}
 		}
 	}
 

@@ -110,14 +110,17 @@ func (c Chart) mark(field cell.Region, x, line int, symbol rune, col column) {
 	field.Set(x, field.H-1-line, symbol, over(ink))
 }
 
-// drawLimit draws the limit as a line with a label. A chart of one line has it only in its current value.
-func (c Chart) drawLimit(field cell.Region, columns []column) {
-	if c.Limit <= 0 || field.H < 2 {
-		return
+// drawLimit draws the limit as a line, and reports whether that has room for its label. A limit close to zero, and that
+// in a chart of one line, get no line: it would be drawn too far from its value.
+func (c Chart) drawLimit(field cell.Region, columns []column) (labelled bool) {
+	const lowest = 3
+	height := c.eighths(c.Limit, field.H)
+	if height < lowest || field.H < 2 {
+		return false
 	}
 
-	line := (c.eighths(c.Limit, field.H) - 1) / 8
-	row, label := field.Sub(0, field.H-1-line, field.W, 1), " limit "+c.Format(c.Limit)+" "
+	line := (height - 1) / 8
+	row, label := field.Sub(0, field.H-1-line, field.W, 1), " "+c.limitText()+" "
 	at := 1
 	for at < row.W && !isEmpty(row, at, cell.Width(label)) {
 		at++
@@ -128,7 +131,11 @@ func (c Chart) drawLimit(field cell.Region, columns []column) {
 			c.mark(field, x, line, '╌', col)
 		}
 	}
-	if at+cell.Width(label) <= row.W {
-		row.Text(at, 0, label, cell.In(cell.Dim), row.W)
+	if at+cell.Width(label) > row.W {
+		return false
 	}
+	row.Text(at, 0, label, cell.In(cell.Dim), row.W)
+	return true
 }
+
+func (c Chart) limitText() string { return "limit " + c.Format(c.Limit) }

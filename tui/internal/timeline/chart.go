@@ -19,12 +19,6 @@ const (
 	Quiet = cell.Under
 )
 
-// Series is a value over time, oldest first. A value that was not measured is NaN.
-type Series struct {
-	Times  []time.Time
-	Values []float64
-}
-
 // Layer is one area of a chart.
 type Layer struct {
 	Values []float64
@@ -86,7 +80,9 @@ func (c Chart) Draw(r cell.Region, g Grid) {
 	for x, col := range columns {
 		c.drawColumn(field, x, col)
 	}
-	c.drawLimit(field, columns)
+	if c.Limit > 0 && !c.drawLimit(field, columns) {
+		c.Now = c.withLimit(r.H)
+	}
 	c.drawClipped(field, columns)
 	for x, value := range control {
 		c.drawControl(field, x, value, columns[x], g.Control)
@@ -94,6 +90,19 @@ func (c Chart) Draw(r cell.Region, g Grid) {
 
 	c.drawScale(r, g, g.Name(r, c.Name))
 	drawFigures(g.Value(r), c.Now)
+}
+
+// withLimit adds the limit to the current values, unless they have it.
+func (c Chart) withLimit(lines int) []Figure {
+	now := slices.Clone(c.Now)
+	switch {
+	case len(now) == 0 || now[0].Aside != "":
+	case len(now) < lines:
+		now = append(now, Figure{Text: c.limitText(), Ink: cell.Dim})
+	default:
+		now[0].Aside = ", " + c.limitText()
+	}
+	return now
 }
 
 // drawScale writes the ends of the scale at the left of the axis, as far as the name leaves room.
@@ -173,19 +182,4 @@ func (c Chart) columns(g Grid) []column {
 		}
 	})
 	return columns
-}
-
-// Peak returns the highest value of a series on an axis that has lasted: a single spike is left out.
-func (a Axis) Peak(s Series) float64 {
-	const lasting = 1500 * time.Millisecond
-	first, _ := slices.BinarySearchFunc(s.Times, a.start(), time.Time.Compare)
-	end, _ := slices.BinarySearchFunc(s.Times, a.Now.Add(time.Nanosecond), time.Time.Compare)
-	shown := slices.DeleteFunc(slices.Clone(s.Values[min(first, end):end]), math.IsNaN)
-	if len(shown) == 0 {
-		return 0
-	}
-
-	slices.Sort(shown)
-	interval := max(s.Times[end-1].Sub(s.Times[first])/time.Duration(end-first), time.Millisecond)
-	return shown[len(shown)-1-min(int(lasting/interval), (len(shown)-1)/2)]
 }

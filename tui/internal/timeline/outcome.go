@@ -165,7 +165,7 @@ func (o Outcome) requestFigures(u history.Users) (all []Figure) {
 func (o Outcome) Latency() Block { return block(latencyName, tallestChart/2, o.latency) }
 
 func (o Outcome) latency(g Grid) Chart {
-	u := o.History.Users(o.intervals(g), o.Tracker.Counts)
+	u := smoothed(o.History.Users(o.intervals(g), o.Tracker.Counts))
 	const harmless = 0.02 // seconds
 	slow, low := o.Tracker.Slow(len(u.Times)), lowest(u.P99)
 	ink := func(i int) cell.Ink {
@@ -195,52 +195,4 @@ func (o Outcome) latency(g Grid) Chart {
 		c.Now = []Figure{{Text: outcome.NotMeasured, Ink: cell.Dim}}
 	}
 	return c
-}
-
-// lowest returns a low value of a series that is no outlier, or 0 if none is known.
-func lowest(values []float64) float64 {
-	known := slices.DeleteFunc(slices.Clone(values), math.IsNaN)
-	if len(known) == 0 {
-		return 0
-	}
-	slices.Sort(known)
-	return known[len(known)/8]
-}
-
-func sum(series ...[]float64) []float64 {
-	total := make([]float64, len(series[0]))
-	for _, values := range series {
-		for i, v := range values {
-			total[i] += v
-		}
-	}
-	return total
-}
-
-// longestMean is the longest time over which the chart of requests averages.
-const longestMean = 3 * time.Second
-
-// smoothed averages the requests of each interval with those before it, until there are enough for a steady figure.
-func smoothed(u history.Users) history.Users {
-	const enough, shortest, jitter = 12, time.Second, 200 * time.Millisecond
-	totals, out := sum(u.Served, u.Failed, u.Waiting), u
-	out.Served, out.Failed, out.Waiting = slices.Clone(u.Served), slices.Clone(u.Failed), slices.Clone(u.Waiting)
-	for i := range u.Times {
-		count, total := 1.0, totals[i]
-		for j := i - 1; j >= 0 && !math.IsNaN(total+totals[j]); j-- {
-			covered := u.Times[i].Sub(u.Times[j]) + jitter
-			if covered > longestMean || (covered > shortest && total/count*covered.Seconds() >= enough) {
-				break
-			}
-			count++
-			total += totals[j]
-			out.Served[i] += u.Served[j]
-			out.Failed[i] += u.Failed[j]
-			out.Waiting[i] += u.Waiting[j]
-		}
-		out.Served[i] /= count
-		out.Failed[i] /= count
-		out.Waiting[i] /= count
-	}
-	return out
 }

@@ -83,6 +83,7 @@ func (p Plan) Blocks(height int) []Block {
 	}
 	left.grow(latency, 1)
 
+	growAll(outcome[max(len(outcome)-1, 0):], leastOutcome) // requests have several layers
 	growAll(outcome, leastOutcome)
 	for i := range views {
 		if i > 0 && int(left) > views[i].Rows {
