@@ -12,6 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
@@ -84,6 +85,15 @@ func TestWaitingRequestsLeaveNoGapAndMakeNoSpike(t *testing.T) {
 
 	_, lines = drawnTimeline(charted(t, Session{}, 24, slowShop), 100, 7)
 	assert.Regexp(t, `▒ 40 waiting$`, lines[1])
+}
+
+func TestWithoutColoursTheTimelineHasPatterns(t *testing.T) {
+	m := charted(t, Session{}, 41, slowShop)
+	m.screen.Look.Theme = theme.New(theme.Options{NoColor: true, ASCII: true})
+	canvas, _ := drawnTimeline(m, 100, 7)
+	lines := strings.Split(canvas.Encode(&cell.Palette{Plain: true, ASCII: true}), "\n")
+	assert.Regexp(t, `^ requests +10/s \.+\++#+\.+ \. 10/s served$`, lines[1])
+	assert.Regexp(t, `^ +40 s ago[ \ds]+-{5,}[ \ds]+now$`, lines[6], "the axis has the time of the fault")
 }
 
 func TestAFaultIsOneBandThroughAllRows(t *testing.T) {

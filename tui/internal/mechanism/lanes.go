@@ -156,7 +156,7 @@ func absent(why remark) state {
 	return state{why.text, look{why.ink, '·'}, rankUsual}
 }
 
-// drawLane draws each run of a state with its name. The dots for a time without data need no legend.
+// drawLane draws each run of a state with its name. Idle times and those without data need no legend.
 func drawLane(r cell.Region, columns []state, key *legend) {
 	for x := 0; x < len(columns); {
 		s, width := columns[x], 1
@@ -171,7 +171,7 @@ func drawLane(r cell.Region, columns []state, key *legend) {
 		}
 		if s.rank != rankBlank {
 			label := drawPiece(r.Sub(x, 0, width, 1), p)
-			if s.rank != rankConflict && s.look.fill != '·' {
+			if s.rank != rankConflict && s.look.fill != '·' && s.look.ink != cell.Faint {
 				key.note(s.look, s.label, label)
 			}
 		}

@@ -44,9 +44,9 @@ func (t Timeline) Draw(r cell.Region) {
 
 	f, since := t.Lab.Feed, t.since()
 	plan := t.plan(func(v *mechanism.View) timeline.Block { return v.Block(f.Shown(), since) })
-	sheet := timeline.Sheet{Axis: t.axis(), Faults: f.History.Faults, Control: t.controlCurves()}
-	sheet.Blocks, sheet.Calm = plan.Blocks(r.H), t.outcome().Calm
-	sheet.Draw(r)
+	setting := timeline.Setting{Control: t.controlCurves(), Calm: t.outcome().Calm}
+	setting.NoColor = t.Screen.Look.Theme.NoColor
+	timeline.Sheet{Setting: setting, Axis: t.axis(), Faults: f.History.Faults, Blocks: plan.Blocks(r.H)}.Draw(r)
 }
 
 func (t Timeline) outcome() timeline.Outcome {

@@ -70,6 +70,22 @@ func (c Chart) drawColumn(field cell.Region, x int, col column) {
 	}
 }
 
+// drawPatterns replaces the edges in a column by whole cells. Without colours, an edge looks like failures. A cell
+// shows the lowest of its layers, so that a little trouble stays visible.
+func (c Chart) drawPatterns(field cell.Region, x int, col column) {
+	for line := range field.H {
+		ink, end := c.inkAt(col, 8*line, field.H)
+		switch {
+		case end == 0:
+			return
+		case ink == Quiet && end < 8*line+4:
+			field.Set(x, field.H-1-line, '_', cell.In(ink))
+		default:
+			field.Set(x, field.H-1-line, pattern(ink), cell.In(ink))
+		}
+	}
+}
+
 // drawClipped marks each run of columns that are higher than the scale.
 func (c Chart) drawClipped(field cell.Region, columns []column) {
 	const tolerance = 1.1

@@ -47,11 +47,9 @@ func (a Axis) start() time.Time {
 // Grid divides the width of a timeline: names at the left, the axis in the middle, and current values at the right.
 type Grid struct {
 	Axis
+	Setting
 
 	Left, Width int
-	Control     Control
-	// Calm is that of the Sheet.
-	Calm func(time.Time) bool
 }
 
 // column returns the column of a time, which is negative before the axis begins. Columns cover fixed times, so that a

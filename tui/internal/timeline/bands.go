@@ -169,11 +169,28 @@ func drawNames(r cell.Region, bands []band) {
 	}
 }
 
-func (b band) drawLine(r cell.Region) {
-	line, style := '─', cell.In(cell.Faint)
-	if b.active {
-		line, style = '━', cell.In(cell.Warn)
+// drawOnAxis repeats the lines of the bands between the labels of the axis, in place of their background.
+func drawOnAxis(r cell.Region, bands []band) {
+	for _, b := range bands {
+		line, style := b.line()
+		for x := b.from; x < b.to; x++ {
+			isInLabel := r.Rune(x, 0) != 0
+			if !isInLabel {
+				r.Set(x, 0, line, style)
+			}
+		}
 	}
+}
+
+func (b band) line() (rune, cell.Style) {
+	if b.active {
+		return '━', cell.In(cell.Warn)
+	}
+	return '─', cell.In(cell.Faint)
+}
+
+func (b band) drawLine(r cell.Region) {
+	line, style := b.line()
 	for x := b.from; x < b.to; x++ {
 		r.Set(x, 0, line, style)
 	}

@@ -79,6 +79,9 @@ func (c Chart) Draw(r cell.Region, g Grid) {
 	columns, control := c.columns(g), g.controlColumns(c.Control)
 	for x, col := range columns {
 		c.drawColumn(field, x, col)
+		if g.NoColor && (field.H > 1 || len(c.Layers) > 1) {
+			c.drawPatterns(field, x, col)
+		}
 	}
 	if c.Limit > 0 && !c.drawLimit(field, columns) {
 		c.Now = c.withLimit(r.H)

@@ -23,7 +23,7 @@ type Outcome struct {
 // The names of the rows that every lab with traffic has.
 const requestsName, latencyName = "requests", "latency"
 
-// headroom keeps the usual ups and downs of a curve below the top of its scale.
+// headroom keeps a limit below the top of its scale.
 const headroom = 1.1
 
 func block(name string, tallest int, chart func(Grid) Chart) Block {
@@ -71,18 +71,7 @@ func (o Outcome) figure(g Grid, f *outcome.Figure) Chart {
 		Format: func(value float64) string { return Brief(value, f.Unit) }}
 	c.Limit, _ = f.Limit()
 
-	c.Top = max(g.Peak(Series{times, values}), g.ControlPeak(c.Control), c.Limit*headroom)
-	for _, value := range values[max(len(values)-1, 0):] {
-		if value > c.Top {
-			c.Top = value
-		}
-	}
-	if c.Top == 0 { // there are only spikes
-		c.Top = slices.Max(append(slices.DeleteFunc(slices.Clone(values), math.IsNaN), 0))
-	}
-	if c.Top > 0 {
-		c.Top = nice(c.Top, f.Unit)
-	}
+	c.Top = figureTop(g, c, f)
 
 	now := Figure{Text: cell.Sanitize(f.Text())}
 	switch {
@@ -97,11 +86,28 @@ func (o Outcome) figure(g Grid, f *outcome.Figure) Chart {
 	return c
 }
 
-// nice rounds the top of a scale up.
-func nice(top float64, unit string) float64 {
-	if unit == "%" && top <= 1 {
-		return min(timeplot.Nice(top), 1)
+// figureTop returns the top of the scale for the chart of a figure, or 0 if it has nothing to show.
+func figureTop(g Grid, c Chart, f *outcome.Figure) float64 {
+	known := slices.DeleteFunc(slices.Clone(c.Layers[0].Values), math.IsNaN)
+	top := max(g.Peak(Series{c.Times, c.Layers[0].Values}), g.ControlPeak(c.Control), c.Limit*headroom)
+	if len(known) > 0 {
+		top = max(top, known[len(known)-1], 2*lowest(known)) // a steady figure does not fill its chart
 	}
+	if top == 0 { // there are only spikes
+		top = slices.Max(append(known, 0))
+	}
+
+	switch {
+	case top == 0:
+		return 0
+	case f.Unit == "%" && slices.Max(append(known, 0)) <= 1:
+		return min(nice(top), 1)
+	}
+	return nice(top)
+}
+
+// nice rounds the top of a scale up.
+func nice(top float64) float64 {
 	if top > 1 {
 		return math.Ceil(timeplot.Nice(top))
 	}
@@ -118,7 +124,7 @@ func (o Outcome) requests(g Grid) Chart {
 
 	control := g.ControlPeak(c.Control)
 	if top := max(g.Peak(Series{u.Times, sum(u.Failed, u.Waiting, u.Served)}), control); top > 0 {
-		c.Top = nice(top, "/s")
+		c.Top = nice(top)
 	}
 	if control > 0 {
 		mark := g.Control.mark()
@@ -165,8 +171,9 @@ func (o Outcome) requestFigures(u history.Users) (all []Figure) {
 func (o Outcome) Latency() Block { return block(latencyName, tallestChart/2, o.latency) }
 
 func (o Outcome) latency(g Grid) Chart {
-	u := smoothed(o.History.Users(o.intervals(g), o.Tracker.Counts))
 	const harmless = 0.02 // seconds
+	measured := o.History.Users(o.intervals(g), o.Tracker.Counts)
+	u := smoothed(measured)
 	slow, low := o.Tracker.Slow(len(u.Times)), lowest(u.P99)
 	ink := func(i int) cell.Ink {
 		// The verdict covers a longer period than one interval, so it can outlast the trouble.
@@ -179,7 +186,7 @@ func (o Outcome) latency(g Grid) Chart {
 	c := Chart{Times: u.Times, Layers: []Layer{{u.P99, ink}}, Format: numfmt.Seconds, Control: g.Control.latency}
 
 	// A steady latency stays near the bottom, where it looks as harmless as it is.
-	c.Top = timeplot.Nice(max(g.Peak(Series{u.Times, u.P99}), g.ControlPeak(c.Control), 3*low, harmless/2))
+	c.Top = timeplot.Nice(max(g.Peak(Series{u.Times, measured.P99}), g.ControlPeak(c.Control), 3*low, harmless/2))
 	if low == 0 && len(c.Control.Times) == 0 {
 		c.Top = 0
 	}

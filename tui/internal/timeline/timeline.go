@@ -36,14 +36,22 @@ func (b Block) height() int {
 	return b.Lines
 }
 
-// Sheet is a timeline whose blocks have their heights.
-type Sheet struct {
-	Axis    Axis
-	Faults  []history.Span
-	Blocks  []Block
+// Setting is what all rows of a timeline share besides its axis.
+type Setting struct {
 	Control Control
 	// Calm reports whether all was well at a time, so that nothing needs a warning. It is nil if that is unknown.
 	Calm func(time.Time) bool
+	// NoColor trades the detail of charts for patterns that differ without colours.
+	NoColor bool
+}
+
+// Sheet is a timeline whose blocks have their heights.
+type Sheet struct {
+	Setting
+
+	Axis   Axis
+	Faults []history.Span
+	Blocks []Block
 	// Compact writes the names of the faults into the line of the axis, instead of a line of their own at the top.
 	Compact bool
 }
@@ -74,6 +82,9 @@ func (s Sheet) Draw(r cell.Region) {
 	}
 	drawNames(names, bands)
 	g.drawTicks(r.Sub(0, bottom, r.W, 1))
+	if s.NoColor {
+		drawOnAxis(r.Sub(g.Left, bottom, g.Width, 1), bands)
+	}
 
 	s.drawBlocks(r, g, top)
 	drawEdges(r.Sub(g.Left, top, g.Width, bottom-top), bands)
@@ -114,5 +125,5 @@ func (s Sheet) grid(width int) Grid {
 		}
 	}
 	right := min(max(width/6, 18), 26, width/3)
-	return Grid{Axis: s.Axis, Control: s.Control, Calm: s.Calm, Left: left, Width: max(width-left-right, 1)}
+	return Grid{Axis: s.Axis, Setting: s.Setting, Left: left, Width: max(width-left-right, 1)}
 }
