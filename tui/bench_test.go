@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/internal/synth"
@@ -48,5 +49,25 @@ func BenchmarkFirstFrame(b *testing.B) {
 		m := shown(b, o, 200, 60, []telemetry.Snapshot{next})
 		m.View()
 		m.Close()
+	}
+}
+
+// BenchmarkTimeline measures the timeline of that lab with a lane for each node, after one minute and after five.
+func BenchmarkTimeline(b *testing.B) {
+	for _, length := range []int{120, 600} {
+		b.Run(fmt.Sprintf("snapshots=%d", length), func(b *testing.B) {
+			lab := synth.New(synth.Hundred(), 1, start)
+			o := Options{Now: time.Now, Session: &Session{Project: "hundred", Views: shardViews}}
+			m := shown(b, o, 200, 60, nil)
+			for range length {
+				m.take(lab.Next())
+			}
+
+			canvas := cell.New(200, 20)
+			timelineOf(m).Draw(canvas.All())
+			for b.Loop() {
+				timelineOf(m).Draw(canvas.All())
+			}
+		})
 	}
 }

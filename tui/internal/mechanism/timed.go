@@ -2,6 +2,7 @@ package mechanism
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -77,13 +78,16 @@ func (v *View) alone(past history) Picture {
 	return Picture{Rows: v.height(rows), Tallest: v.height(rows * t.tallest), body: body}
 }
 
+// oneNode matches a filter that only names the node that has a metric.
+var oneNode = regexp.MustCompile(`\{node=[\w-]+\}$`)
+
 // Without returns a history without the rows that would repeat a figure of the lab's outcome, or nil if no row is left.
 // It returns any other view as it is.
 func (v *View) Without(figures []format.OutcomeFigure) *View {
 	repeats := func(s format.Series) bool {
 		isOneRow := !strings.Contains(s.Row+s.Part, "{")
 		return isOneRow && slices.ContainsFunc(figures, func(f format.OutcomeFigure) bool {
-			return f.Value == s.Value && f.Total == ""
+			return f.Total == "" && (f.Value == s.Value || oneNode.ReplaceAllString(f.Value, "") == s.Value)
 		})
 	}
 	if v.Draw != drawHistory || !slices.ContainsFunc(v.Series, repeats) {

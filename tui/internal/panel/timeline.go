@@ -25,9 +25,7 @@ type Timeline struct {
 
 // Rows returns the height below which the timeline is of no use, and the one at which it shows everything well. They do
 // not change when a fault begins or ends.
-func (t Timeline) Rows() (least, wanted int) {
-	return t.plan(func(v *mechanism.View) timeline.Block { return v.Outline(t.Lab.Feed.Shown()) }).Rows()
-}
+func (t Timeline) Rows() (least, wanted int) { return t.outline(t.views()).Rows() }
 
 // Title returns the texts for a frame: the time that it covers, and the legend of the control's curves or "".
 func (t Timeline) Title() (title, aside string) {
@@ -42,11 +40,40 @@ func (t Timeline) Draw(r cell.Region) {
 		return
 	}
 
-	f, since := t.Lab.Feed, t.since()
-	plan := t.plan(func(v *mechanism.View) timeline.Block { return v.Block(f.Shown(), since) })
 	setting := timeline.Setting{Control: t.controlCurves(), Calm: t.outcome().Calm}
 	setting.NoColor = t.Screen.Look.Theme.NoColor
-	timeline.Sheet{Setting: setting, Axis: t.axis(), Faults: f.History.Faults, Blocks: plan.Blocks(r.H)}.Draw(r)
+	timeline.Sheet{Setting: setting, Axis: t.axis(), Faults: t.Lab.Feed.History.Faults, Blocks: t.blocks(r.H)}.Draw(r)
+}
+
+// blocks returns what fits into a height. Only the views that get room read their past.
+func (t Timeline) blocks(height int) []timeline.Block {
+	views := t.views()
+	plan := t.outline(views)
+	planned := plan.Blocks(height)
+
+	plan.Views = nil
+	for i, b := range planned[len(planned)-len(views):] {
+		if b.Lines > 0 {
+			plan.Views = append(plan.Views, views[i].Block(t.Lab.Feed.Shown(), t.since()))
+		} else {
+			plan.Views = append(plan.Views, timeline.Block{})
+		}
+	}
+	return plan.Blocks(height)
+}
+
+// views returns the views without the rows that the outcome has too.
+func (t Timeline) views() (all []*mechanism.View) {
+	if t.Lab.ViewsWithheld() {
+		return nil
+	}
+	for _, v := range t.Views {
+		rest := v.Without(t.Lab.Feed.Session.Outcome.Figures)
+		if rest != nil {
+			all = append(all, rest)
+		}
+	}
+	return all
 }
 
 func (t Timeline) outcome() timeline.Outcome {
@@ -54,17 +81,14 @@ func (t Timeline) outcome() timeline.Outcome {
 	return timeline.Outcome{Snapshot: f.Snapshot, History: f.History, Tracker: f.Outcome}
 }
 
-// plan returns the blocks. Like a view, a declared figure could give an answer away.
-func (t Timeline) plan(blockOf func(*mechanism.View) timeline.Block) (p timeline.Plan) {
+// outline returns a plan whose views cannot be drawn. Like a view, a declared figure could give an answer away.
+func (t Timeline) outline(views []*mechanism.View) (p timeline.Plan) {
 	users := t.outcome()
 	if !t.Lab.ViewsWithheld() {
 		p.Outcome = users.Figures()
-		for _, v := range t.Views {
-			rest := v.Without(t.Lab.Feed.Session.Outcome.Figures)
-			if rest != nil {
-				p.Views = append(p.Views, blockOf(rest))
-			}
-		}
+	}
+	for _, v := range views {
+		p.Views = append(p.Views, v.Outline(t.Lab.Feed.Shown()))
 	}
 
 	if t.hasTraffic() || len(p.Outcome)+len(p.Views) == 0 {

@@ -78,10 +78,10 @@ func (c Chart) drawPatterns(field cell.Region, x int, col column) {
 		switch {
 		case end == 0:
 			return
-		case ink == Quiet && end < 8*line+4:
-			field.Set(x, field.H-1-line, '_', cell.In(ink))
-		default:
+		case ink != Quiet || end >= 8*line+4 || (line == 0 && len(c.Layers) > 1):
 			field.Set(x, field.H-1-line, pattern(ink), cell.In(ink))
+		case line > 0: // in the bottom line, this would mean zero
+			field.Set(x, field.H-1-line, '_', cell.In(ink))
 		}
 	}
 }

@@ -171,11 +171,15 @@ func drawNames(r cell.Region, bands []band) {
 
 // drawOnAxis repeats the lines of the bands between the labels of the axis, in place of their background.
 func drawOnAxis(r cell.Region, bands []band) {
+	free := make([]bool, r.W)
+	for x := range free {
+		free[x] = isEmpty(r, x-1, 3)
+	}
+
 	for _, b := range bands {
 		line, style := b.line()
-		for x := b.from; x < b.to; x++ {
-			isInLabel := r.Rune(x, 0) != 0
-			if !isInLabel {
+		for x := b.from; x < min(b.to, r.W); x++ {
+			if free[x] {
 				r.Set(x, 0, line, style)
 			}
 		}
