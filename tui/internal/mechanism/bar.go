@@ -102,28 +102,32 @@ func fitRows[Row any](rows []Row, room int, severity func(Row) int) ([]Row, []re
 	if len(rows) <= room {
 		return rows, nil
 	}
-	rows, left, failing := slices.Clone(rows), len(rows)-room, 0
-	ink := cell.Dim
-	for range left {
-		least := len(rows) - 1
-		for i, row := range slices.Backward(rows) {
-			if severity(row) < severity(rows[least]) {
-				least = i
-			}
-		}
-		if severity(rows[least]) == severe {
+
+	severities, order := make([]int, len(rows)), make([]int, len(rows))
+	for i, row := range rows {
+		severities[i], order[i] = severity(row), i
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return severities[b] - severities[a] })
+
+	var kept []Row
+	for _, i := range slices.Sorted(slices.Values(order[:max(room, 0)])) {
+		kept = append(kept, rows[i])
+	}
+
+	left, failing := order[len(kept):], 0
+	for _, i := range left {
+		if severities[i] == severe {
 			failing++
 		}
-		if severity(rows[least]) > 0 {
-			ink = cell.Warn
-		}
-		rows = slices.Delete(rows, least, least+1)
 	}
-	text := moreRows + numfmt.ExactCount(float64(left)) + " more"
-	if failing > 0 {
-		return rows, []remark{{text + ", " + numfmt.ExactCount(float64(failing)) + " with failures", cell.Bad}}
+	text := moreRows + numfmt.ExactCount(float64(len(left))) + " more"
+	switch {
+	case failing > 0:
+		return kept, []remark{{text + ", " + numfmt.ExactCount(float64(failing)) + " with failures", cell.Bad}}
+	case len(left) > 0 && severities[left[0]] > 0:
+		return kept, []remark{{text, cell.Warn}}
 	}
-	return rows, []remark{{text, ink}}
+	return kept, []remark{{text, cell.Dim}}
 }
 
 // withUnit formats a value in a unit that a lab has declared.

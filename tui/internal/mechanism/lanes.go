@@ -37,7 +37,7 @@ func (v *View) lanes(past history) timed {
 	}
 	for _, t := range past {
 		for i, s := range v.statesOf(t, names, holders, sources) {
-			lanes[i] = lane{names[i], append(lanes[i].states, s)}
+			lanes[i] = lane{names[i], append(lanes[i].states, s), max(lanes[i].worst, s.look.severity())}
 			conflict = conflict || s.rank == rankConflict
 		}
 	}
@@ -57,25 +57,26 @@ func (v *View) lanes(past history) timed {
 type lane struct {
 	name   string
 	states []state
+	worst  int // their highest severity
 }
 
-func (l lane) severity() (highest int) {
-	for _, s := range l.states {
-		highest = max(highest, s.look.severity())
-	}
-	return highest
-}
+func (l lane) severity() int { return l.worst }
 
 func drawLanes(r cell.Region, g timeline.Grid, lanes []lane, times []time.Time) []remark {
 	lanes, remarks := fitRows(lanes, max(r.H, 1), lane.severity)
-	key := &legend{}
+	var places [][2]int // each table with each of its columns
+	g.Each(times, func(i, x int) { places = append(places, [2]int{i, x}) })
+
+	key, columns := &legend{}, make([]state, g.Width)
 	for y, l := range lanes {
-		row, columns := r.Sub(0, y, r.W, 1), make([]state, g.Width)
-		g.Each(times, func(i, x int) {
-			if l.states[i].rank >= columns[x].rank {
-				columns[x] = l.states[i]
+		clear(columns)
+		for _, at := range places {
+			if s, x := l.states[at[0]], at[1]; s.rank >= columns[x].rank {
+				columns[x] = s
 			}
-		})
+		}
+
+		row := r.Sub(0, y, r.W, 1)
 		g.Name(row, l.name)
 		drawLane(g.Field(row), columns, key)
 

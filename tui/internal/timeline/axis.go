@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"time"
@@ -55,8 +56,9 @@ type Grid struct {
 // column returns the column of a time, which is negative before the axis begins. Columns cover fixed times, so that a
 // curve keeps its shape while it scrolls.
 func (g Grid) column(t time.Time) int {
-	step := max(g.Span/time.Duration(g.Width), 1)
-	return g.Width - 1 - int(g.Now.Truncate(step).Sub(t.Truncate(step))/step)
+	step := float64(max(g.Span/time.Duration(g.Width), 1))
+	sinceEdge := float64(g.Now.UnixNano() % int64(step))
+	return g.Width - 1 - int(math.Ceil((float64(g.Now.Sub(t))-sinceEdge)/step))
 }
 
 // Each calls visit with each column of each measurement on the axis. A measurement lasts until the next one.
