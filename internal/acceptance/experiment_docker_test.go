@@ -171,6 +171,7 @@ func (e engineer) startProject() {
 
 const shortExperiment = `version: 1
 title: Orders
+same_on_both_sides: [.env]
 workloads: [{name: users, target: "http://web:8080/orders", arrival: {rate: 20}, timeout: 500ms}]
 experiments:
   - {name: hung-cache, label: cache hangs, steps: [{inject: [pause, cache]}], window: 2s, figure: errors, value: failed}

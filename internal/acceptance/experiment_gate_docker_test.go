@@ -77,9 +77,15 @@ func TestEachRoundHasNewProcessesAndNewData(t *testing.T) {
 	e.requireUntouched(before)
 	require.NotContains(t, unwrapped(out), "without the fault, web sent nothing", "each start picks its replica")
 
-	starts, logs := map[string]bool{}, e.evidence("*/*.log")
+	// Each round finds what the revision's first start has written, and nothing of another round.
+	first := regexp.MustCompile(`start (\w+) finds \['first'\] \[\] with xxxxx`).
+		FindStringSubmatch(e.evidence("first-start/before.log")[0])
+	require.NotNil(t, first)
+	onData := regexp.MustCompile(`start (\w+) finds \['` + first[1] + `', 'first'\] \['` + first[1] + `'\] with xxxxx`)
+
+	starts, logs := map[string]bool{}, e.evidence("*-[0-9]*/*.log")
 	for _, log := range logs {
-		found := regexp.MustCompile(`start (\w+) finds \['first'\] \[\] with xxxxx`).FindStringSubmatch(log)
+		found := onData.FindStringSubmatch(log)
 		require.NotNil(t, found, log)
 		starts[found[1]] = true
 	}
@@ -94,10 +100,11 @@ func TestTheLogOfASideThatDoesNotStartIsKept(t *testing.T) {
 	e.commit("compose.yaml", strings.Replace(e.read("compose.yaml"), "    user: root\n",
 		"    healthcheck: {test: [CMD, 'false'], interval: 1s}\n", 1))
 
-	said := e.declared(exit.Failed)
-	require.Regexp(t, `its log is in \S+round-01/after\.log`, unwrapped(said))
+	said := e.declared(exit.Unmet)
+	require.Contains(t, unwrapped(said), "Worse: in two tries, the working tree did not start:")
+	require.Regexp(t, `Its log is in \S+first-start/after\.log`, unwrapped(said))
 	require.NotContains(t, said, "ddsctl lab logs")
-	require.Contains(t, e.evidence("round-01/after.log")[0], "cannot log in with xxxxx")
+	require.Contains(t, e.evidence("first-start/after.log")[0], "cannot log in with xxxxx")
 }
 
 // TestACommentRaisesFewFalseAlarms prints the verdict of each run. `make alarms-test` runs it.

@@ -184,8 +184,8 @@ func (s Sandbox) MarkCopied(m Mounted) error {
 // MountFolders returns the folders with the copies of mounts. Once they are removed, all mounts are Uncopied again.
 func (s Sandbox) MountFolders() []string { return []string{s.Path(copiedFolder), s.Path(mountsFolder)} }
 
-// SetMountsAside moves the copies of a stopped project's mounts to another folder of the sandbox, and returns those that
-// its services can write to. All mounts are then Uncopied again.
+// SetMountsAside moves the copies of a stopped project's mounts to another folder of the sandbox, and returns those
+// that its services can write to. All mounts are then Uncopied again.
 func (s Sandbox) SetMountsAside(project *types.Project, folder string) ([]Mounted, error) {
 	if err := os.RemoveAll(s.Path(copiedFolder)); err != nil {
 		return nil, err

@@ -66,8 +66,12 @@ func (c *Copier) CopyMounts(ctx context.Context, project *types.Project, show fu
 		}
 	}
 
-	mounts := c.box.Uncopied(project)
 	show = fromFolder(project.WorkingDir, show)
+	if err := c.seedMounts(ctx, project, show); err != nil {
+		return err
+	}
+
+	mounts := c.box.Uncopied(project)
 	sizes, err := c.measure(ctx, mounts, show)
 	if err != nil {
 		return err
@@ -76,16 +80,20 @@ func (c *Copier) CopyMounts(ctx context.Context, project *types.Project, show fu
 	for i, m := range mounts {
 		err := c.copyFiles(ctx, jobFor(m), sizes[i], show)
 		if err == nil {
-			for _, file := range c.box.MoveAddresses(m) {
-				c.note("the copy of " + file + " still has the original's addresses, because you may not change it")
-			}
-			err = c.box.MarkCopied(m)
+			err = c.finishMount(m)
 		}
 		if err != nil {
 			return c.mountError(m.Original, err)
 		}
 	}
 	return nil
+}
+
+func (c *Copier) finishMount(m sandbox.Mounted) error {
+	for _, file := range c.box.MoveAddresses(m) {
+		c.note("the copy of " + file + " still has the original's addresses, because you may not change it")
+	}
+	return c.box.MarkCopied(m)
 }
 
 // fromFolder returns a function that writes the paths in a project's folder as its Compose file does.
@@ -193,12 +201,7 @@ func (c *Copier) FillVolume(show func(Progress)) func(context.Context, engine.Vo
 			return nil
 		}
 
-		mounts := []engine.Mount{
-			{Kind: engine.MountVolume, Source: original, Target: fromPath, ReadOnly: true},
-			{Kind: engine.MountVolume, Source: volume.Name, Target: toPath},
-		}
-		j := job{Action: copyAction, From: fromPath, To: toPath}
-		report, err := runAsRoot(ctx, c.engine, c.box, mounts, j, about("volume "+original, show))
+		report, err := copyVolume(ctx, c.engine, c.box, original, volume.Name, about("volume "+original, show))
 		c.noteFlaws(report, func(file string) string { return path.Join("/", file) + " in the volume " + original })
 		if err == nil {
 			return nil
@@ -211,6 +214,17 @@ func (c *Copier) FillVolume(show func(Progress)) func(context.Context, engine.Vo
 		}
 		return err
 	}
+}
+
+// copyVolume copies the contents of a volume, which it mounts read-only, into an empty one.
+func copyVolume(ctx context.Context, e Engine, box sandbox.Sandbox, from, to string, show func(Progress)) (
+	filetree.Report, error,
+) {
+	mounts := []engine.Mount{
+		{Kind: engine.MountVolume, Source: from, Target: fromPath, ReadOnly: true},
+		{Kind: engine.MountVolume, Source: to, Target: toPath},
+	}
+	return runAsRoot(ctx, e, box, mounts, job{Action: copyAction, From: fromPath, To: toPath}, show)
 }
 
 // about returns a function that names the original in the progress of a job.

@@ -10,10 +10,13 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
 
-// Data is what a project has stored in volumes. A nil Data is none.
+// Data is what a project has stored in volumes, or what a Seed has for it. A nil Data is none.
 type Data struct {
 	named map[string]string // the volumes that exist, by their keys in the Compose file
 	state engine.State
+
+	folders []seededFolder
+	changed []string // the absolute paths of the files that do not come from the folders
 }
 
 // DataOf returns the data that a project would find if it were started itself.

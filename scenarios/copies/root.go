@@ -76,23 +76,26 @@ func containerFor(box sandbox.Sandbox, j job) (spec engine.ContainerSpec, err er
 	if err != nil {
 		return spec, err
 	}
-	options, err := origin.Asked{Sandbox: box.Path()}.Words()
-	if err != nil {
+	if spec.Labels, err = labelsIn(box); err != nil {
 		return spec, err
 	}
 
-	project := box.Name(filesProject)
-	spec.Name, spec.NetworkMode = project+"-"+strings.ToLower(rand.Text()[:8]), "none"
-	spec.Labels = owner.Current().Mark(map[string]string{
-		engine.LabelProject: project, engine.LabelService: "files",
-		engine.LabelLab: filesProject, engine.LabelOptions: options,
-	})
+	spec.Name, spec.NetworkMode = box.Name(filesProject)+"-"+strings.ToLower(rand.Text()[:8]), "none"
+	spec.Labels[engine.LabelService] = "files"
 
 	s := &spec.Service
 	s.Command, s.User, s.ReadOnly = []string{"node", "files", string(text)}, "0:0", true
 	s.CapDrop, s.CapAdd = []string{"ALL"}, []string{"CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "SETFCAP"}
 	s.SecurityOpt = []string{"no-new-privileges:true"}
 	return spec, nil
+}
+
+// labelsIn returns the labels of an object that is removed with a sandbox, but belongs to none of its copies.
+func labelsIn(box sandbox.Sandbox) (map[string]string, error) {
+	options, err := origin.Asked{Sandbox: box.Path()}.Words()
+	return owner.Current().Mark(map[string]string{
+		engine.LabelProject: box.Name(filesProject), engine.LabelLab: filesProject, engine.LabelOptions: options,
+	}), err
 }
 
 // runJob runs the container of a job, and returns the result that it has printed.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -15,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"
+	"github.com/ddsctl/ddsctl/scenarios/copies"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
 )
@@ -90,6 +92,11 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 			return nil
 		}
 
+		if findsMachineBusy(ctx, ws) {
+			r = c.undecided(busyProblem)
+			return nil
+		}
+
 		return ws.InSandbox(ctx, func(inner *workspace.Workspace) (err error) {
 			err = errors.Join(inner.Sandbox.Declare(origin.AllowedHosts(c.after)),
 				inner.Sandbox.MoveSubnets(), outer.Sandbox.MoveSubnets())
@@ -98,15 +105,40 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 			}
 			control, own := c.newSide(inner, before.ref, c.control()), c.newSide(outer, c.Ref, workingTree)
 			control.checkout, own.checkout = outer.Sandbox, outer.Sandbox
-			control.project, own.project = before.lab.Project, c.after.Project
+			control.version = copies.Version{Project: before.lab.Project, Root: before.root}
+			own.version = copies.Version{Project: c.after.Project, Root: before.original, Changed: c.difference.files}
 			defer control.ws.Close()
 			defer own.ws.Close()
 
-			r, err = c.compare(ctx, newSeries(c.Plan, ws.Console, kept, began, control, own))
+			s := newSeries(c.Plan, ws.Console, kept, began, control, own)
+			r, err = c.prove(ctx, &upgrade{series: s, sides: [2]upgradable{control, own}, isBusy: machineIsBusy})
 			r.refused = egress.Sum(control.refused, own.refused)
 			return r.refused.Explain(err)
 		})
 	})
+	return r, err
+}
+
+func findsMachineBusy(ctx context.Context, ws *workspace.Workspace) bool {
+	defer ws.Working("this machine", "checking its load")()
+	return machineIsBusy(ctx)
+}
+
+// prove starts both sides as an upgrade would, and compares them in rounds unless that has settled the result.
+func (c change) prove(ctx context.Context, u *upgrade) (result, error) {
+	early, err := u.prepare(ctx)
+	if early != (settled{}) || err != nil {
+		u.evidence.markLatest()
+		r := c.undecided(early.text)
+		if early.verdict == expect.Fails {
+			r.unplayed = early.verdict
+		}
+		r.Change.Notes = slices.Concat(u.notes, r.Change.Notes)
+		return r, err
+	}
+
+	r, err := c.compare(ctx, u.series)
+	r.Change.Notes = append(r.Change.Notes, u.notes...)
 	return r, err
 }
 

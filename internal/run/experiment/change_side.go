@@ -19,6 +19,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/extension"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"
+	"github.com/ddsctl/ddsctl/scenarios/copies"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
@@ -33,10 +34,12 @@ type sideCopy struct {
 	ws         *workspace.Workspace // prints to said, because both sides start at the same time
 	said       *sideOutput
 	ref, label string
-	project    *types.Project  // as the side's files describe it
+	version    copies.Version
 	checkout   sandbox.Sandbox // has the files of the revision
 
+	data       *copies.Data // what each start gets a copy of, or nil
 	starts     int
+	measured   int
 	firstBuild time.Duration
 	refused    egress.Refusals // of all finished rounds; those of a start that has failed are in its error instead
 
@@ -49,6 +52,8 @@ type runningCopy struct {
 	up     *workspace.Ensured
 	lab    *live.Lab
 	seen   *observe.Buffer
+
+	isUnused bool // tryStart has left it for the first round
 }
 
 // newSide returns a side in the sandbox of a workspace. Close the side's own workspace afterwards.
@@ -63,27 +68,40 @@ func (s *sideCopy) building() time.Duration { return s.firstBuild }
 func (s *sideCopy) messages() string        { return s.said.take() }
 
 func (s *sideCopy) start(ctx context.Context, prefix string, tell func(string)) (r rounds.Round, err error) {
-	s.now = runningCopy{prefix: prefix}
-	if s.now.up, err = s.ensure(ctx, tell); err != nil {
+	if s.now.isUnused {
+		s.now.prefix, s.now.isUnused = prefix, false
+		return r, nil
+	}
+
+	if err := s.connect(ctx, prefix, tell); err != nil {
 		return r, err
 	}
+	return s.player(tell).Serve(ctx)
+}
+
+// connect starts a new copy, and begins to observe it.
+func (s *sideCopy) connect(ctx context.Context, prefix string, tell func(string)) (err error) {
+	s.now = runningCopy{prefix: prefix}
+	if s.now.up, err = s.ensure(ctx, tell); err != nil {
+		return err
+	}
 	if s.now.lab, err = s.ws.OpenLive(ctx, s.now.up.Lab); err != nil {
-		return r, fmt.Errorf("connect to %s: %w", s.label, err)
+		return fmt.Errorf("connect to %s: %w", s.label, err)
 	}
 
 	hidden := s.secretsOf(ctx, s.now.up, s.now.lab)
 	s.now.seen = rounds.Watch(context.WithoutCancel(ctx), s.now.lab, hidden.Values) // finish closes it
-	return s.player(tell).Serve(ctx)
+	return nil
 }
 
-// ensure starts the copy's containers. It returns nil with an error.
+// ensure starts the copy's containers. After an error, the copy is nil unless its programs have failed.
 func (s *sideCopy) ensure(ctx context.Context, tell func(string)) (*workspace.Ensured, error) {
 	request := s.request(s.ref)
-	request.WorkloadInputs = s.after
+	request.WorkloadInputs, request.Data = s.after, s.data
 	request.Adjust = func(lab *labs.Lab) {
 		lab.Format = cmp.Or(lab.Format, &format.Lab{})
-		lab.Format.Workloads = s.Workloads
-		restoreBuilds(lab.Project, s.project)
+		lab.Format.Workloads = s.workloads()
+		restoreBuilds(lab.Project, s.version.Project)
 	}
 
 	tell("starting")
@@ -92,7 +110,10 @@ func (s *sideCopy) ensure(ctx context.Context, tell func(string)) (*workspace.En
 	s.said.showWith(nil)
 	if err != nil {
 		file := keepLog(ctx, s.ws, up, s.now.prefix+logSuffix, s.secretsOf(ctx, up, nil).Text)
-		return nil, afterRemoval(s.checkout, fmt.Errorf("start %s: %w", s.label, err), file)
+		if !isOwnFailure(err) {
+			up = nil
+		}
+		return up, afterRemoval(s.checkout, fmt.Errorf("start %s: %w", s.label, err), file)
 	}
 
 	s.starts++
@@ -128,7 +149,8 @@ func (s *sideCopy) measureHealthy(ctx context.Context, tell func(string)) (round
 		return r, err
 	}
 
-	if s.starts == 1 && s.label == workingTree {
+	s.measured++
+	if s.measured == 1 && s.label == workingTree {
 		err = s.player(tell).RequireInvariants(ctx)
 	}
 	return r, err
@@ -138,17 +160,30 @@ func (s *sideCopy) playFault(ctx context.Context, healthy rounds.Round, tell fun
 	return s.player(tell).Play(ctx, healthy)
 }
 
-func (s *sideCopy) finish(ctx context.Context, r rounds.Round, tell func(string)) (err error) {
-	now := s.now
-	if now.up == nil {
+func (s *sideCopy) finish(ctx context.Context, r rounds.Round, tell func(string)) error {
+	up := s.now.up
+	if up == nil {
 		return nil
 	}
 
+	err := s.disconnect(ctx, r, tell)
+	if ctx.Err() != nil {
+		return err
+	}
+	tell("removing the copy")
+	return errors.Join(err, up.Discard(ctx))
+}
+
+// disconnect keeps the evidence of the running copy, and forgets the copy.
+func (s *sideCopy) disconnect(ctx context.Context, r rounds.Round, tell func(string)) (err error) {
+	now := s.now
+	s.now = runningCopy{}
+
 	tell("saving its logs")
 	var reading sync.WaitGroup
-	reading.Go(func() { s.refused = egress.Sum(s.refused, s.ws.Refused(ctx, now.up.Lab.Name)) })
 	hidden := s.secretsOf(ctx, now.up, now.lab)
 	if now.lab != nil {
+		reading.Go(func() { s.refused = egress.Sum(s.refused, s.ws.Refused(ctx, now.up.Lab.Name)) })
 		now.seen.Close()
 		if err := saveMeasurements(now.prefix, s.Plan, r, now.seen.Since(time.Time{}), hidden.Values); err != nil {
 			s.ws.Warn(fmt.Sprintf("the measurements could not be saved: %v", err))
@@ -157,12 +192,7 @@ func (s *sideCopy) finish(ctx context.Context, r rounds.Round, tell func(string)
 	}
 	keepLog(ctx, s.ws, now.up, now.prefix+logSuffix, hidden.Text)
 	reading.Wait()
-	if ctx.Err() != nil {
-		return err
-	}
-
-	tell("removing the copy")
-	return errors.Join(err, now.up.Discard(ctx))
+	return err
 }
 
 // explainUnhealthy describes why a side has not been measured without the fault.
@@ -170,7 +200,7 @@ func explainUnhealthy(label string, healthy rounds.Round) string {
 	t := healthy.Trial
 	if kinds := period.ErrorKinds(t.Seen); t.Began.IsZero() && len(kinds) > 0 {
 		return fmt.Sprintf("Even without the fault, %s fails its requests (%s). Check the target's port and path, "+
-			"and that the project works with empty volumes.", label, strings.Join(kinds, ", "))
+			"and whether the project sometimes fails to start.", label, strings.Join(kinds, ", "))
 	}
 	return fmt.Sprintf("Without the fault, %s has no result: %s.", label, healthy.Problem())
 }

@@ -118,7 +118,9 @@ func TestEachServiceThatRunsAChangedFileDiffers(t *testing.T) {
 		"wildcard": {"build: .", stockImage, "COPY s*/*.py /app/", web},
 		"run":      {"build: .", stockImage, "RUN --mount=source=src,target=/src cp -r /src /app", web},
 		"base":     {`build: {dockerfile_inline: "FROM shop-db"}`, "build: .", copiesSource, both},
-		"mount":    {stockImage + ", volumes: [./src:/app]", stockImage, "", []changedService{{"web", []aspect{inMount}}}},
+		"mount": {
+			stockImage + ", volumes: [./src:/app]", stockImage, "", []changedService{{"web", []aspect{inMount}}},
+		},
 	} {
 		r := newShop(t, c.web, c.db, c.instructions)
 		r.Write("src/web.py", "new")

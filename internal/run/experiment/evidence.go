@@ -55,11 +55,14 @@ func (e *evidence) markLatest() {
 	_ = atomicfile.Point(e.latest, filepath.Base(e.dir))
 }
 
+// sideNames begin the names of the files of the control and of the working tree.
+var sideNames = [...]string{"before", "after"}
+
 func roundFolder(number int) string { return fmt.Sprintf("round-%02d", number) }
 
 // prefix returns how the paths of a side's files begin. The control is side 0.
 func (e *evidence) prefix(number, side int) string {
-	return filepath.Join(e.dir, roundFolder(number), [...]string{"before", "after"}[side])
+	return filepath.Join(e.dir, roundFolder(number), sideNames[side])
 }
 
 // setAside renames the folder of a round that does not count, and that is the nth of those.

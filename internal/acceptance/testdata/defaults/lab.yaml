@@ -1,5 +1,6 @@
 version: 1
 title: Orders
+same_on_both_sides: [.env, mounted]
 workloads:
   - name: users
     target: http://web:8000
