@@ -132,14 +132,14 @@ type draftKey struct {
 func (m *Memory) planner(c content, forced map[string]bool) *planner {
 	p := &planner{memory: m, content: c, folds: m.crowds(), drafts: map[draftKey]*draft{}}
 	maps.Copy(p.folds, forced)
-	count := map[string]int{}
+	count, pools := map[string]int{}, map[string]string{}
 	for _, n := range c.nodes {
 		if _, fixed := p.folds[n.family]; fixed || m.isBroker(n) {
 			continue
 		}
 		count[n.family]++
 		if count[n.family] == 2 {
-			p.foldable = append(p.foldable, n.family)
+			p.foldable, pools[n.family] = append(p.foldable, n.family), n.pool()
 		}
 	}
 	slices.SortStableFunc(p.foldable, func(a, b string) int { return cmp.Compare(count[a], count[b]) })
@@ -148,7 +148,7 @@ func (m *Memory) planner(c content, forced map[string]bool) *planner {
 	}
 	p.essentials = essentials(p.longest)
 
-	p.heights = p.steps(count)
+	p.heights = p.steps(count, pools)
 	p.folded = sort.Search(len(p.heights), func(i int) bool {
 		loose := p.heights[i].loose
 		return loose > 0 && count[p.foldable[loose-1]] > smallFamily
@@ -156,8 +156,8 @@ func (m *Memory) planner(c content, forced map[string]bool) *planner {
 	return p
 }
 
-// steps returns the steps of the height. count has the sizes of the foldable families.
-func (p *planner) steps(count map[string]int) []heights {
+// steps returns the steps of the height. count has the sizes of the foldable families, and pools their pools.
+func (p *planner) steps(count map[string]int, pools map[string]string) []heights {
 	steps := []heights{{height: 1}, {height: 3}, {height: 3, lists: true}}
 	if slices.ContainsFunc(p.content.nodes, func(n *node) bool { return n.machine != "" }) {
 		steps = slices.Insert(steps, 0, heights{height: 1, flat: true})
@@ -169,7 +169,9 @@ func (p *planner) steps(count map[string]int) []heights {
 	}
 	for step.loose < len(p.foldable) && count[p.foldable[step.loose]] <= smallFamily {
 		step.loose++
-		steps = append(steps, step)
+		if step.loose == len(p.foldable) || pools[p.foldable[step.loose]] != pools[p.foldable[step.loose-1]] {
+			steps = append(steps, step) // the shards of one pool look alike
+		}
 	}
 	step.ownRows = true
 	steps = append(steps, step)

@@ -56,7 +56,7 @@ func (v *View) Draw(r cell.Region, p Picture) {
 	}
 
 	used := v.drawOtherFaults(r, p)
-	v.drawInCorner(r, v.legends(), cell.In(cell.Dim), used)
+	v.drawLegend(r, used)
 	v.drawEdges(r)
 }
 

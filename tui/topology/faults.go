@@ -11,7 +11,7 @@ import (
 )
 
 // Every fault is named in the picture: on its line or its node if there is room, otherwise in the box at an end of its
-// links, and otherwise in a corner.
+// links, and otherwise at the side of the picture.
 
 // faultWords returns the symbol and the kind of a fault, such as "↯ delay".
 func faultWords(f telemetry.Fault) string { return string(FaultSymbol(f.Kind)) + " " + f.Kind }
@@ -32,9 +32,9 @@ func faultFact(f telemetry.Fault, where string, ink cell.Ink) fact {
 // activeFaults returns the faults of the latest Snapshot.
 func (v *View) activeFaults(p Picture) []telemetry.Fault {
 	if p.Bare {
-		return kinds(v.memory.faults)
+		return kinds(v.memory.latest.Faults)
 	}
-	return v.memory.faults
+	return v.memory.latest.Faults
 }
 
 // faultsForBoxes returns the faults on links that no line or cut names, by the node whose box is to name them.
@@ -111,7 +111,12 @@ func (v *View) drawOtherFaults(r cell.Region, p Picture) (row int) {
 	}
 
 	texts, style := []string{strings.Join(long, "  "), strings.Join(short, "  ")}, cell.In(cell.Bad).With(cell.Bold)
-	if row = v.drawInCorner(r, texts, style, -1); row < 0 {
+	rows := []int{r.H - 1}
+	for y := range r.H - 1 {
+		rows = append(rows, y)
+	}
+	row = v.drawAtSide(r, texts, style, rows)
+	if row < 0 {
 		row = r.H - 1
 		r.Text(0, row, texts[1]+" ", style, r.W)
 	}

@@ -11,11 +11,11 @@ import (
 type figure struct {
 	name string
 	// forms are its texts from long to short, in which # is the value. Default: Stat.Short.
-	forms []string
-	when  occasion
-	above float64 // the value that it must exceed, unless it is always shown
-	whole bool    // all brokers report the same value
-	kind  string  // the only kind of component that it is shown for, or ""
+	forms  []string
+	when   occasion
+	above  float64 // the value that it must exceed, unless it is always shown
+	shared bool    // all brokers report the same value
+	kind   string  // the only kind of component that it is shown for, or ""
 }
 
 // occasion says when a figure is shown.
@@ -40,12 +40,15 @@ var boxFigures = []figure{
 	{name: "workqueue_dead", forms: []string{"# given up", "# dead"}, when: incident},
 	{name: "pager_missed_incidents", when: incident},
 	{name: "pager_false_alarms", when: incident},
-	{name: "partitions_leaderless", forms: []string{"leaderless partitions: #", "# leaderless"}, when: harmful, whole: true},
-	{name: "producer_waiting_seconds", forms: []string{"unconfirmed for #", "stuck for #", "stuck #"}, when: harmful, above: 1},
+	{
+		name: "partitions_leaderless", forms: []string{"leaderless partitions: #", "# leaderless"},
+		when: harmful, shared: true,
+	},
+	{name: "producer_waiting_seconds", forms: []string{"stuck for #", "stuck #"}, when: harmful, above: 1},
 	{name: "in_vain_per_second", forms: []string{"# work in vain", "# in vain", "# wasted", "in vain"}, when: harmful},
 	{name: "incomplete_per_second", forms: []string{"# incomplete", "incomplete"}, when: harmful},
 	{name: "tally_conflicts_total_per_second", when: ifAny},
-	{name: "in_queue", forms: []string{"# in queue", "# queued"}, when: ifAny},
+	{name: "in_queue", forms: []string{"# in queue", "# queued"}, when: ifAny, above: 4},
 	{name: capacityUsed, forms: []string{"# of capacity", "# used"}},
 	{name: "version"},
 	{name: "batch_size", forms: []string{"batches of #", "batch #"}},
@@ -58,7 +61,7 @@ var boxFigures = []figure{
 	{name: "keys", kind: "etcd"},
 	{name: "partitions_led", forms: []string{"leads # partitions", "leads #"}},
 	{name: "consumer_partitions", forms: []string{"owns # partitions", "partitions: #", "owns #"}},
-	{name: "producer_acked", forms: []string{"# confirmed", "# sent"}},
+	{name: "producer_acked", forms: []string{"# confirmed", "# acked"}},
 	{name: "counter_distinct", forms: []string{"# counted"}},
 	{name: "lag"},
 	{name: "replication_lag"},
@@ -107,7 +110,7 @@ func (n *node) figures(hasState, spokenFor bool) (facts []fact) {
 		if !known || !f.applies(n, value) || slices.ContainsFunc(n.strains, f.repeats) {
 			continue
 		}
-		if (f.name == holdsLock && hasState) || (f.whole && spokenFor) {
+		if (f.name == holdsLock && hasState) || (f.shared && spokenFor) {
 			continue
 		}
 

@@ -45,15 +45,23 @@ func (v *View) legends() []string {
 	return []string{strings.Join(long, "   "), strings.Join(short, "  ")}
 }
 
-// drawInCorner writes the first text that fits into a corner of the window that the picture leaves free, but not into
-// the row that is used. It returns the text's row, or -1.
-func (v *View) drawInCorner(r cell.Region, texts []string, style cell.Style, used int) (row int) {
+// drawLegend writes the legend into a free corner, but not into the row that is used.
+func (v *View) drawLegend(r cell.Region, used int) {
+	rows := slices.DeleteFunc([]int{r.H - 1, 0}, func(y int) bool { return y == used })
+	v.drawAtSide(r, v.legends(), cell.In(cell.Dim), rows)
+}
+
+// drawAtSide writes the first text that fits at the right or the left end of one of the rows, where the picture leaves
+// the window free. It returns the text's row, or -1.
+func (v *View) drawAtSide(r cell.Region, texts []string, style cell.Style, rows []int) (row int) {
 	for _, text := range texts {
 		w := cell.Width(text) + 2
-		for _, at := range [][2]int{{r.W - w, r.H - 1}, {0, r.H - 1}, {r.W - w, 0}, {0, 0}} {
-			if w <= r.W && at[1] != used && v.scene.free(at[0]-v.ox, at[1]-v.oy, w) {
-				r.Text(at[0]+1, at[1], text, style, w)
-				return at[1]
+		for _, y := range rows {
+			for _, x := range []int{r.W - w, 0} {
+				if w <= r.W && v.scene.free(x-v.ox, y-v.oy, w) {
+					r.Text(x+1, y, text, style, w)
+					return y
+				}
 			}
 		}
 	}

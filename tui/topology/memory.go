@@ -103,7 +103,6 @@ type Memory struct {
 	updates int // changes with every Snapshot
 	clock   time.Time
 	latest  telemetry.Snapshot
-	faults  []telemetry.Fault
 	marks   symptom.Tracker
 	strains map[string]Strain
 	byNeed  []telemetry.Node // nil after a change
@@ -131,7 +130,8 @@ func (m *Memory) Update(s telemetry.Snapshot) { m.UpdateWith(s, s) }
 // Marks are found in s.
 func (m *Memory) UpdateWith(s, figures telemetry.Snapshot) {
 	m.clock, m.byNeed = s.Time, nil
-	m.latest, m.faults = s, s.Faults
+	m.latest = s
+	m.latest.Exchanges = nil // they are large
 	m.updates++
 	unmeasured := series.LinksUnmeasured(s)
 	changed := unmeasured != m.unmeasured

@@ -63,7 +63,9 @@ func TestAPartitionIsACutBetweenTheMembers(t *testing.T) {
 		require.Regexp(t, `(?s)etcd-1.*╍ partition ╍.*etcd-2.*etcd-3`, frame)
 		require.Equal(t, 1, strings.Count(frame, "partition"), frame)
 		require.Contains(t, inASCII(frame), "xx partition xx")
-		require.Regexp(t, `(?s)etcd-1.*partition.*etcd-2.*partition.*etcd-3`, draw(viewOf(middle), size[0], size[1], still))
+
+		frame = draw(viewOf(middle), size[0], size[1], still)
+		require.Regexp(t, `(?s)etcd-1.*partition.*etcd-2.*partition.*etcd-3`, frame)
 	}
 }
 

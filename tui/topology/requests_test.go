@@ -49,7 +49,7 @@ func TestAnIncidentShowsTheFiguresOfAStormButNoSuspect(t *testing.T) {
 		}
 		frame := draw(v, wide, high, still)
 		require.Contains(t, frame, "216/s")
-		require.Equal(t, hidden, strings.Count(frame, "all fail") == 5, "the start of the failures is no hint:\n%s", frame)
+		require.Equal(t, hidden, strings.Count(frame, "all fail") == 5, "every link has its figures:\n%s", frame)
 		require.Equal(t, hidden, !strings.Contains(frame, "▲ database"))
 		require.Equal(t, hidden, len(m.Strains()) == 0)
 

@@ -96,7 +96,8 @@ type writing struct {
 	line
 }
 
-// usualWidth contains the columns that parts of each rank can need, so that a label keeps its form if a figure gains a digit.
+// usualWidth contains the columns that parts of each rank can need, so that a label keeps its form if a figure gains a
+// digit.
 var usualWidth = [...]int{
 	rankFault: 7, rankAmount: 6, rankErrors: 9, rankWaiting: 14, rankRate: 5, rankKind: 6, rankLatency: 9,
 	rankOrigin: 16,

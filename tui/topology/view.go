@@ -256,6 +256,12 @@ func (v *View) arrange(w, h int) *scene {
 		return nil
 	}
 
+	if !best.fits && p.content.topics { // the last resort: the topics stand for the brokers
+		lean := v.memory.planner(p.content.keep(func(n *node) bool { return !v.memory.isBroker(n) }), v.folds)
+		if other := lean.best(w, h); other.fits {
+			p, best = lean, other
+		}
+	}
 	if !p.legible(best) && !p.content.skeleton().small() {
 		return nil
 	}
