@@ -25,6 +25,7 @@ func (v *View) drawBox(r cell.Region, i int, p Picture) {
 	}
 	if it.topic() != nil {
 		drawTopic(b, it)
+		v.drawLagBeside(r, box.Rect, it.topic())
 		return
 	}
 
@@ -239,6 +240,23 @@ func drawTopic(b cell.Region, it *item) {
 		text = t.rate(b.W - 3 - cell.Width(before+after))
 	}
 	b.Text(2, 1, fitting(b.W-3, before+text+after, text), lag.style, b.W-3)
+}
+
+// drawLagBeside writes a large lag below or above a topic whose one row has no room for it.
+func (v *View) drawLagBeside(r cell.Region, box cell.Rect, t *topic) {
+	if box.H >= 3 || !t.behind(t.lag) {
+		return
+	}
+	text := "lag " + numfmt.Count(t.lag)
+	if cell.Width(topicPrefix+" "+t.name+" "+text) <= box.W {
+		return
+	}
+	for _, y := range []int{box.Y + 1, box.Y - 1} {
+		if y >= 0 && y < r.H && v.scene.free(box.X, y, cell.Width(text)) {
+			r.Text(box.X, y, text, cell.In(cell.Warn).With(cell.Bold), box.W)
+			return
+		}
+	}
 }
 
 // rate returns how many messages are published to a topic, or "" if that is not to be shown.
