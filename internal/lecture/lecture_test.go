@@ -259,7 +259,7 @@ func TestTheTimelineBeginsAfterTheSetUp(t *testing.T) {
 	for r.keys("p"); r.run != nil; r.wait(time.Second / 2) {
 		if screen := r.screen(); strings.Contains(screen, "Now dictionary-2") {
 			frames++
-			assert.Regexp(t, `dictionary-2 +█+ ?serving`, screen, "it shows the healthy lab first")
+			assert.Regexp(t, `dictionary-2 +━+ ?serving`, screen, "it shows the healthy lab first")
 			assert.NotRegexp(t, leftOver, screen)
 		}
 	}
