@@ -2,15 +2,21 @@
 
 import os
 import smtplib
-from contextlib import closing
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from threading import Lock
 
 import psycopg2
 
+db, connecting = None, Lock()
+
 
 def subscribe(email):
-    with closing(psycopg2.connect(host="db", user="postgres", connect_timeout=2)) as db, db:
-        db.cursor().execute("INSERT INTO subscribers VALUES (%s)", [email])
+    global db
+    with connecting:
+        if db is None or db.closed:
+            db = psycopg2.connect(host="db", user="postgres", connect_timeout=2)
+            db.autocommit = True
+    db.cursor().execute("INSERT INTO subscribers VALUES (%s)", [email])
     with smtplib.SMTP(os.environ["SMTP_HOST"], 2525, local_hostname="web", timeout=2) as mail:
         mail.sendmail("news@example.org", email, "Subject: Welcome")
 
