@@ -31,6 +31,7 @@ const (
 	rankWaiting
 	rankRate
 	rankKind
+	rankDetail // trouble that only the selection shows; it never displaces the rate
 	rankLatency
 	rankOrigin
 )
@@ -75,7 +76,7 @@ func (s *stroke) trouble() (out []part) {
 		if l.rejected {
 			texts = []string{numfmt.Percent(share) + " rejected", texts[len(texts)-1]}
 		}
-		out = append(out, part{texts, style, rankErrors})
+		out = append(out, part{texts, style, s.rankOf(rankErrors, s.ownErrors)})
 	}
 
 	switch {
@@ -85,7 +86,7 @@ func (s *stroke) trouble() (out []part) {
 			style = cell.In(cell.Warn).With(cell.Bold)
 		}
 		texts := []string{count + " waiting " + numfmt.Seconds(l.wait), count + " waiting", count + " wait", "wait"}
-		out = append(out, part{texts, style, rankWaiting})
+		out = append(out, part{texts, style, s.rankOf(rankWaiting, s.ownWaiting)})
 	case s.detailed && l.p99 > 0 && !l.background():
 		p99 := numfmt.Seconds(l.p99)
 		if l.merged {
@@ -94,6 +95,14 @@ func (s *stroke) trouble() (out []part) {
 		out = append(out, part{[]string{"p99 " + p99, p99}, cell.In(cell.Dim), rankLatency})
 	}
 	return out
+}
+
+// rankOf returns the rank of trouble on a line. own reports whether it starts there.
+func (s *stroke) rankOf(usual int, own bool) int {
+	if own || s.incident {
+		return usual
+	}
+	return rankDetail
 }
 
 // parts returns the label of a line: its fault, and its requests or else its bytes.

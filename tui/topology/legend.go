@@ -26,6 +26,9 @@ func (v *View) legends() []string {
 		long = append(long, plural.Count(silent, "silent link")+" not shown")
 		short = append(short, fmt.Sprintf("+%d silent", silent))
 	}
+	if v.memory.unmeasured && slices.ContainsFunc(s.routes, func(b *bundle) bool { return b.peers }) {
+		long, short = append(long, "links in the cluster not measured"), append(short, "not measured")
+	}
 	if s.omitted > 0 {
 		long = append(long, fmt.Sprintf("%d more not shown", s.omitted))
 		short = append(short, fmt.Sprintf("+%d more", s.omitted))

@@ -26,6 +26,7 @@ type stroke struct {
 	// Trouble is written where it starts, and only once.
 	ownErrors, ownWaiting bool
 	detailed              bool // it shows all its figures
+	incident              bool // a learner looks for a cause, and needs all figures
 	flood                 bool // it carries many times what the users send
 	declared              bool
 	observed              bool
@@ -155,7 +156,8 @@ func (v *View) strokeOf(b *bundle, route *layout.Route, p Picture) *stroke {
 
 	chosen := v.chosen()
 	s.lit = from == chosen || to == chosen
-	s.detailed = s.lit || m.latest.Concealed || m.latest.FiguresOnly // a learner who looks for a cause needs them
+	s.incident = m.latest.Concealed || m.latest.FiguresOnly
+	s.detailed = s.lit || s.incident
 	if p.Filter != "" && !s.lit {
 		s.dim = !from.matches(p.Filter) && !to.matches(p.Filter)
 	}

@@ -1,6 +1,7 @@
 package topology_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -136,4 +137,30 @@ func TestABoxShowsTheStateThatALaneDeclaresUnlessViewsAreWithheld(t *testing.T) 
 
 	nodeIn(s, "app-2").Stats["holds"] = 1
 	require.Equal(t, 2, strings.Count(draw(viewOf(s), wide, high, topology.Picture{States: states}), "owner, 1 of 2"))
+}
+
+func TestSelectingANodeHidesAndMovesNoRate(t *testing.T) {
+	lab, m, _ := watched(synth.RetryStorm(), 30)
+	lab.Fault("delay", "stock->database", "300ms")
+	for range 4 {
+		m.Update(lab.Next())
+	}
+
+	rates := regexp.MustCompile(`\d+/s`)
+	for w := 60; w <= 180; w += 12 {
+		for _, h := range []int{1, 3, 9} {
+			v := topology.NewView(m)
+			before := rates.FindAllString(draw(v, w, h, still), -1)
+			v.Select("shop")
+			frame := draw(v, w, h, still)
+			require.Equal(t, before, rates.FindAllString(frame, -1), "\n%s", frame)
+		}
+	}
+}
+
+func TestAClusterSaysThatItsLinksAreNotMeasured(t *testing.T) {
+	s := raft()
+	require.NotContains(t, draw(viewOf(s), wide, high, still), "not measured")
+	s.Sources = []telemetry.Source{{Name: "wire", State: telemetry.SourceAbsent}}
+	require.Contains(t, draw(viewOf(s), wide, high, still), "links in the cluster not measured")
 }

@@ -100,7 +100,7 @@ type writing struct {
 // digit.
 var usualWidth = [...]int{
 	rankFault: 7, rankAmount: 6, rankErrors: 9, rankWaiting: 14, rankRate: 5, rankKind: 6, rankLatency: 9,
-	rankOrigin: 16,
+	rankDetail: 14, rankOrigin: 16,
 }
 
 // rows divides a label among the row above its line, the line, and the row below it. If it does not fit into one row,
@@ -132,8 +132,9 @@ func (o *slot) rows(parts []part) (rows [3][]part) {
 func (o *slot) write(parts []part, thick bool) (out []writing) {
 	const shortLine = 10
 	rows := o.rows(parts)
-	if len(parts) == 1 && parts[0].rank == rankRate && o.above && (thick || o.w < shortLine) {
-		rows = [3][]part{parts}
+	if isRate(parts) && o.above && (thick || o.w < shortLine) {
+		rows = o.rows(parts[1:])
+		rows[0] = parts[:1]
 	}
 
 	for row, parts := range rows {
@@ -148,6 +149,12 @@ func (o *slot) write(parts []part, thick bool) (out []writing) {
 		}
 	}
 	return out
+}
+
+// isRate reports whether a label is a rate with nothing but details.
+func isRate(parts []part) bool {
+	matters := func(p part) bool { return p.rank < rankDetail }
+	return len(parts) > 0 && parts[0].rank == rankRate && !slices.ContainsFunc(parts[1:], matters)
 }
 
 func widthOf(lines []line) (w int) {
