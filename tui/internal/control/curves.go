@@ -106,8 +106,8 @@ func faultStart(trial experiment.Trial, past *history.History) time.Time {
 	return time.Time{}
 }
 
-// ControlCurves returns the curves of the control for the trial on display, aligned at the start of the fault. It returns the
-// zero value for the control's own trial, and if the dashboard has not seen that.
+// ControlCurves returns the curves of the control for the trial on display, aligned at the start of the fault. It
+// returns the zero value for the control's own trial, and if the dashboard has not seen that.
 func (t *Trials) ControlCurves() timeline.Control {
 	t.keepControl()
 	e, trial, found := t.OnDisplay()

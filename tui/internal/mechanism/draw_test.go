@@ -34,7 +34,8 @@ func TestAHistoryShowsAnAmountWithItsLimit(t *testing.T) {
 	assert.Regexp(t, `^ queue +_+▁*▂+▃+▄+▅+▆+▇+ 393 of 400\n`, textOf(canvas))
 	assert.Equal(t, cell.Bad, styleOf(t, canvas, "393").FG)
 	assert.NotEqual(t, cell.Bad, styleOf(t, canvas, "▄").FG)
-	assert.Regexp(t, `^ queue ╌ limit 400 ╌+[▁-▇]+╌+ 393 of 400\n.*░█+\n.*░█+\n`, textOf(canvasOf(p, p.Tallest)), "it uses more room")
+	assert.Regexp(t, `^ queue ╌ limit 400 ╌+[▁-▇]+╌+ 393 of 400\n.*░█+\n.*░█+\n`, textOf(canvasOf(p, p.Tallest)),
+		"it uses more room")
 	assert.Regexp(t, `▇+✗+ web down\n|▇+✗ ?web down`, textOf(canvasOf(New(queue).At(snapshots), p.Rows)))
 }
 
