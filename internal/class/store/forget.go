@@ -36,6 +36,7 @@ func forget(ctx context.Context, dir string) error {
 	for _, step := range []func() error{
 		func() error { return os.Rename(current, old) }, func() error { return os.Rename(next, current) },
 		func() error { return atomicfile.SyncFolder(dir) },
+		func() error { return os.RemoveAll(filepath.Join(dir, backupFolder)) },
 		func() error { return os.RemoveAll(old) }, func() error { return os.Remove(copied) }, func() error { return os.Remove(mark) },
 	} {
 		if err := step(); err != nil {
@@ -66,6 +67,11 @@ func copyCurrent(ctx context.Context, dir, file string) (err error) {
 	if err := s.defragment(); err != nil {
 		return err
 	}
+	return s.writeSnapshot(ctx, file)
+}
+
+// writeSnapshot writes a copy of the database that only the user can read.
+func (s *Store) writeSnapshot(ctx context.Context, file string) (err error) {
 	copied, err := s.Snapshot(ctx)
 	if err != nil {
 		return err

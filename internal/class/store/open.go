@@ -62,6 +62,9 @@ func Embedded(ctx context.Context, dir string) (*Store, error) {
 		return nil, err
 	}
 	s.removed = func() error { return atomicfile.Put(filepath.Join(dir, forgetMark), 0o600, nil) }
+	if err := s.backUpForMigration(ctx, dir); err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
 	return s.migrated(ctx)
 }
 

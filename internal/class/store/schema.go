@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strconv"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -17,6 +19,34 @@ var migrations = []func(*Store, context.Context) error{
 	(*Store).indexNames,
 	(*Store).adoptCopiedExtensions,
 	(*Store).adoptCopiedMarks,
+}
+
+// backupFolder is the subfolder of a data folder with the copies from before migrations.
+const backupFolder = "before-upgrade"
+
+// backUpForMigration copies the database of a class with an older schema into its data folder. It keeps an existing
+// copy of that schema, because an interrupted migration may have changed the database since.
+func (s *Store) backUpForMigration(ctx context.Context, dir string) error {
+	schema, _, err := s.schema(ctx)
+	if err != nil || schema >= len(migrations) {
+		return err
+	}
+	if _, exists, err := s.Class(ctx); err != nil || !exists {
+		return err
+	}
+
+	file := filepath.Join(dir, backupFolder, fmt.Sprintf("schema-%d.db", schema))
+	if _, err := os.Stat(file); err == nil {
+		return nil
+	}
+	if err = os.MkdirAll(filepath.Dir(file), 0o700); err == nil {
+		err = s.writeSnapshot(ctx, file)
+	}
+	if err != nil {
+		err = fmt.Errorf("back up the class of an older ddsctl before converting it: %w", err)
+		return hint.Wrap(err, "make room in "+dir+", and run the command again")
+	}
+	return nil
 }
 
 // migrated returns the store with today's schema. If that fails, it closes the store.

@@ -2,6 +2,7 @@ package store
 
 import (
 	"encoding/json"
+	"path/filepath"
 	"strconv"
 	"testing"
 	"time"
@@ -145,4 +146,32 @@ func TestCopiedMarksBecomeOneMarkAndEverybodyKeepsTheirPoints(t *testing.T) {
 			require.Equal(t, c.undone, setPoints(t, s))
 		})
 	}
+}
+
+func TestAnOlderClassIsBackedUpBeforeItsMigrationUntilAStudentIsRemoved(t *testing.T) {
+	dir := t.TempDir()
+	backups := filepath.Join(dir, backupFolder)
+	s := open(t, dir)
+	require.NoDirExists(t, backups, "a new class has nothing to lose")
+	putJSON(t, s, Class{Name: "Autumn"}, "class")
+	ada := joined(t, s, "Ada")
+	putJSON(t, s, 1, "schema")
+	require.NoError(t, s.Close())
+
+	s = open(t, dir)
+	restored := t.TempDir()
+	require.NoError(t, Restore(restored, filepath.Join(backups, "schema-1.db")))
+	old, err := start(t.Context(), restored, func() error { return nil })
+	require.NoError(t, err)
+	schema, _, err := old.schema(t.Context())
+	require.NoError(t, err)
+	require.Equal(t, 1, schema)
+	_, err = old.Student(t.Context(), ada.ID)
+	require.NoError(t, err)
+	require.NoError(t, old.Close())
+
+	require.NoError(t, s.Remove(t.Context(), ada.ID))
+	require.NoError(t, s.Close())
+	require.NoError(t, open(t, dir).Close())
+	require.NoDirExists(t, backups)
 }
