@@ -217,7 +217,7 @@ ONLY ?=
 
 .PHONY: slow-test
 slow-test: setup build ##[45 min] run the tests that `make test` leaves out; they build all images (SLOW=wire,faults for some groups)
-	@selected=$$(.ci/tests/slow "$(SLOW)" "$(ONLY)"); set -f; $(GO_TEST) $$selected
+	@selected=$$(.ci/tests/slow "$(SLOW)" "$(ONLY)"); set -f; .ci/tests/class-tools $$selected; $(GO_TEST) $$selected
 
 ##@ Play the course
 

@@ -147,7 +147,7 @@ func TestAWrongAnswerKeyIsRepaired(t *testing.T) {
 	require.Equal(t, []float64{1, 0.5}, points())
 	require.Regexp(t, `newest +0.5 of 1 .*office hour`, c.ok(c.bob, "class", "status"))
 	require.Contains(t, c.teach("mark", "Bob", "lect-quiz/newest", "--undo"), "counts with 1 of 1 points")
-	c.teach("mark", "Bob", "lect-quiz/newest", "--undo")
+	c.teach("mark", "Bob", "lect-quiz/newest", "1", "--undo")
 	c.teach("regrade", "lect-quiz/bits", "--undo", "--yes")
 	require.Equal(t, []float64{0, 1}, points())
 

@@ -5,6 +5,7 @@ import (
 	"math"
 	"strings"
 	"time"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -87,6 +88,19 @@ func (m SetMark) ID() string {
 	return Digest(fmt.Appendf(nil, "%s %g %s", m.Time.UTC().Format(time.RFC3339Nano), m.Points, m.Reason))[:16]
 }
 
+// String returns a grade as in `0.5 of 2 points (oral exam)`.
+func (m SetMark) String() string {
+	return fmt.Sprintf("%g of %d points (%s)", m.Points, m.Worth, m.Reason)
+}
+
+// Undone is the response to an undo.
+type Undone struct {
+	// Marks are those that were taken back, the latest first.
+	Marks []SetMark `json:"marks"`
+	// Restored is the earlier mark that applies again, or nil.
+	Restored *SetMark `json:"restored,omitempty"`
+}
+
 // The maximum numbers of characters in the reason for a mark, and in a comment.
 const maxReason, maxComment = 200, 1000
 
@@ -103,10 +117,19 @@ func (m SetMark) Check() error {
 	return checkLine("reason", m.Reason, maxReason)
 }
 
+// checkLine allows all kinds of spaces, because text that is pasted from a word processor often has them.
 func checkLine(what, text string, maxLength int) error {
-	unprintable := func(r rune) bool { return !printable(r) }
-	if utf8.RuneCountInString(text) > maxLength || strings.ContainsFunc(text, unprintable) {
-		return fmt.Errorf("the %s must be one line of at most %d printable characters", what, maxLength)
+	if length := utf8.RuneCountInString(text); length > maxLength {
+		return fmt.Errorf("the %s has %d characters, and the maximum is %d", what, length, maxLength)
+	}
+
+	for i, r := range []rune(text) {
+		switch {
+		case r == '\n' || r == '\r':
+			return fmt.Errorf("the %s must be one line", what)
+		case !printable(r) && !unicode.Is(unicode.Zs, r):
+			return fmt.Errorf("the %s has the invisible character %U at position %d; delete it", what, r, i+1)
+		}
 	}
 	return nil
 }

@@ -18,11 +18,14 @@ func Groups(text string) (list []string) {
 
 var conjunction = regexp.MustCompile(`(?i)\sand\s`)
 
+// EachGroup is like Groups, but also divides at the word "and", as InGroup does.
+func EachGroup(text string) []string { return Groups(conjunction.ReplaceAllString(text, ",")) }
+
 // InGroup reports whether a group is one of a student's groups. Its own name may contain a comma, as in "Mon, 10:00".
 // Canvas joins the last two sections of a student with "and".
 func InGroup(groups, group string) bool {
 	enclosed := func(text string) string {
-		return "," + FoldGroup(strings.Join(Groups(conjunction.ReplaceAllString(text, ",")), ",")) + ","
+		return "," + FoldGroup(strings.Join(EachGroup(text), ",")) + ","
 	}
 	return len(Groups(group)) > 0 && strings.Contains(enclosed(groups), enclosed(group))
 }

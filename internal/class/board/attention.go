@@ -28,10 +28,12 @@ type attentionList struct {
 	now   time.Time
 	// uses is the number of students whom a name can mean on a command line.
 	uses map[string]int
+	// assigned has the findings that concern each of the board's assignments, in their order.
+	assigned []attention.List
 }
 
 func (b *Board) newAttentionList(v View, now time.Time) *attentionList {
-	l := &attentionList{board: b, now: now, uses: map[string]int{}}
+	l := &attentionList{board: b, now: now, uses: map[string]int{}, assigned: make([]attention.List, len(b.assigned))}
 	for _, row := range slices.Concat(v.Students, v.Dropped) {
 		for _, name := range []string{row.Name, row.Number, row.Email, row.Login, row.CanvasID} {
 			l.uses[class.Fold(name)]++
@@ -77,7 +79,35 @@ func (l *attentionList) add(s *student, label string, marks []Mark) {
 			findings = append(findings, b.withdrawnFindings(s, a, l.now)...)
 		}
 	}
-	l.Add(who, slices.Concat(findings, b.missingFindings(s, l.now)))
+	findings = append(findings, b.missingFindings(s, l.now)...)
+	l.Add(who, findings)
+	for i, a := range b.assigned {
+		isOther := func(f attention.Finding) bool { return a.Excuses(s.Student) || !concerns(f, a) }
+		l.assigned[i].Add(who, without(findings, isOther))
+	}
+}
+
+// concerns reports whether a finding is about an assignment, or about all of a student's work.
+func concerns(f attention.Finding, a class.Assignment) bool {
+	if f.Assignment != "" {
+		return f.Assignment == a.Name
+	}
+	return len(f.Exercises) == 0 || slices.ContainsFunc(f.Exercises, func(name string) bool {
+		lab, id, _ := strings.Cut(name, "/")
+		return a.Includes(lab, id)
+	})
+}
+
+// byAssignment returns the entries of each assignment that has any.
+func (l *attentionList) byAssignment() map[string][]class.Attention {
+	all := map[string][]class.Attention{}
+	for i, a := range l.board.assigned {
+		l.assigned[i].Pending = l.Pending // it holds up every gradebook
+		if entries := l.assigned[i].ByReason(); len(entries) > 0 {
+			all[a.Name] = entries
+		}
+	}
+	return all
 }
 
 // unusableUploads returns those of a student's records that are not settled.

@@ -2,7 +2,6 @@ package board
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/class"
 )
@@ -56,7 +55,7 @@ func (e Export) ColumnOf(m Mark) string {
 // Early returns the export in which an assignment counts as due for the students who have started it.
 func (e Export) Early() Export {
 	started := map[[2]string]bool{}
-	for _, m := range e.Marks {
+	for _, m := range Started(e.Marks) {
 		started[[2]string{m.Student, m.Assignment}] = true
 	}
 
@@ -69,15 +68,15 @@ func (e Export) Early() Export {
 }
 
 // Only returns the export with the columns, marks and totals of one assignment.
+// Only ByReason lists who needs attention.
 func (e Export) Only(a class.Assignment) Export {
-	isOtherEntry := func(entry class.Attention) bool { return !concerns(entry, a) }
 	e.Assignment = a.Name
 	e.Worth = e.Assigned[a.Name]
 	e.Labs = without(e.Labs, func(lab string) bool { return e.Worth[lab] == 0 })
 	e.Columns = without(e.Columns, func(c Column) bool { return c.Name != a.Name })
 	e.Marks = without(e.Marks, func(m Mark) bool { return m.Assignment != a.Name })
 	e.NotDue, e.Excused = nil, nil // they are by lab
-	e.Attention, e.ByReason = without(e.Attention, isOtherEntry), without(e.ByReason, isOtherEntry)
+	e.Attention, e.ByReason, e.ByAssignment = nil, e.ByAssignment[a.Name], nil
 
 	e.Students = slices.Clone(e.Students)
 	rows := map[string]*Row{}
@@ -94,17 +93,6 @@ func (e Export) Only(a class.Assignment) Export {
 		rows[m.Student].add(m)
 	}
 	return e
-}
-
-// concerns reports whether an entry is about an assignment, or about all of a student's work.
-func concerns(entry class.Attention, a class.Assignment) bool {
-	if entry.Assignment != "" || len(entry.Assignments) > 0 {
-		return entry.Assignment == a.Name || slices.Contains(entry.Assignments, a.Name)
-	}
-	return len(entry.Exercises) == 0 || slices.ContainsFunc(entry.Exercises, func(name string) bool {
-		lab, id, _ := strings.Cut(name, "/")
-		return a.Includes(lab, id)
-	})
 }
 
 // without is like slices.DeleteFunc, but leaves the list alone: several pages share an export.

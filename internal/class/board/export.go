@@ -61,6 +61,8 @@ type Mark struct {
 	Set      bool `json:"set,omitempty"`
 	// Comment is the instructor's comment on the work.
 	Comment string `json:"comment,omitempty"`
+	// Untried is set if the mark only carries a comment: the student has not opened the exercise.
+	Untried bool `json:"untried,omitempty"`
 	// Excused is whether the student is excused from the exercise's assignment. The mark then does not count.
 	Excused bool `json:"excused,omitempty"`
 }
@@ -92,11 +94,14 @@ type Export struct {
 	Attention []class.Attention `json:"attention"`
 	// ByReason is the same list, in which students with the same reason share an entry.
 	ByReason []class.Attention `json:"attention_by_reason"`
+	// ByAssignment has the part of ByReason that concerns each assignment, by its name.
+	ByAssignment map[string][]class.Attention `json:"attention_by_assignment,omitempty"`
 	// Pending is the number of pieces of evidence that the server has not judged yet. No gradebook is written then.
 	Pending int `json:"pending,omitempty"`
 }
 
-// Export returns the marks of the class, with the given time. It leaves out exercises that a student has not tried.
+// Export returns the marks of the class, with the given time. It leaves out exercises that a student has not tried,
+// unless they have a set grade or a comment.
 func (b *Board) Export(at time.Time) Export {
 	v := b.View()
 	out := Export{Time: at, Students: v.Students, Hardest: v.Hardest, Marks: []Mark{}, Submissions: map[string][]string{}}
@@ -106,7 +111,7 @@ func (b *Board) Export(at time.Time) Export {
 		out.Submissions[row.ID] = slices.AppendSeq([]string{}, maps.Keys(s.seen))
 		slices.Sort(out.Submissions[row.ID])
 		out.Marks = b.appendMarks(out.Marks, s)
-		marks := out.Marks[first:]
+		marks := Started(out.Marks[first:])
 		attention.add(s, row.Label(), marks)
 		out.NotDue = append(out.NotDue, b.partsNotDue(s, marks, at)...)
 		out.Excused = append(out.Excused, b.parts(s, row.Excused, nil)...)
@@ -118,6 +123,7 @@ func (b *Board) Export(at time.Time) Export {
 	out.Assigned = b.assignedWorth()
 	out.Columns = b.gradeColumns(out)
 	out.Attention, out.ByReason = attention.ByStudent(), attention.ByReason()
+	out.ByAssignment = attention.byAssignment()
 	return out
 }
 
@@ -132,14 +138,21 @@ func (b *Board) Marks(id string) []Mark {
 }
 
 func (b *Board) appendMarks(marks []Mark, s *student) []Mark {
-	results := b.results(s)
+	results := withComments(s, b.results(s))
 	for _, lab := range slices.SortedFunc(maps.Keys(results), b.course.compareLabs) {
 		for _, id := range ordered(b.exercises(lab), results[lab]) {
-			marks = append(marks, b.mark(s, lab, id, results[lab][id]))
+			if r := results[lab][id]; r != nil {
+				marks = append(marks, b.mark(s, lab, id, r))
+			} else {
+				marks = append(marks, b.untriedMark(s, lab, id))
+			}
 		}
 	}
 	return marks
 }
+
+// Started returns the marks without those that only carry a comment. A comment must not make work count as started.
+func Started(marks []Mark) []Mark { return without(marks, func(m Mark) bool { return m.Untried }) }
 
 // CSV writes the marks, one per line. New columns are added at the end.
 func (e Export) CSV(w io.Writer) error {

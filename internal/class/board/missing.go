@@ -14,7 +14,7 @@ func (b *Board) missingFindings(s *student, now time.Time) (list []attention.Fin
 	for _, a := range b.assigned {
 		isOver := !a.Due.IsZero() && a.DueFor(s.Student).Before(now)
 		isDecided := a.Excuses(s.Student) || slices.Contains(strings.Fields(s.WithoutWork), a.Name)
-		if !isOver || isDecided || s.hasWorkFor(a) || !b.needsWork(s, a) {
+		if !isOver || isDecided || s.hasResult(a, (*result).isWork) || !b.needsWork(s, a) {
 			continue
 		}
 		list = append(list, attention.Finding{
@@ -26,15 +26,21 @@ func (b *Board) missingFindings(s *student, now time.Time) (list []attention.Fin
 	return list
 }
 
-func (s *student) hasWorkFor(a class.Assignment) bool {
+// hasResult reports whether a student has a result in an assignment that meets a condition.
+func (s *student) hasResult(a class.Assignment, meets func(*result) bool) bool {
 	for lab, done := range s.labs {
-		for id := range done {
-			if a.Includes(lab, id) {
+		for id, r := range done {
+			if a.Includes(lab, id) && meets(r) {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// isWork reports whether the student has attempted the exercise. Reading its hints or its answer is not work.
+func (r *result) isWork() bool {
+	return r.state.Attempts > 0 || r.state.Points > 0 || r.finished.exists() || r.lastFailed.Evidence != ""
 }
 
 // needsWork reports whether an assignment has an exercise that counts, and whose points the instructor has not set.
@@ -68,6 +74,8 @@ func (b *Board) whyMissing(s *student, a class.Assignment) string {
 	switch {
 	case len(b.unusableUploads(s)) > 0:
 		return "the upload could not be used"
+	case s.hasResult(a, func(*result) bool { return true }):
+		return "an exercise was opened, but none was attempted"
 	case s.Uploaded.After(a.Due):
 		return "the upload that you imported on " + s.Uploaded.Local().Format(time.DateOnly) +
 			" has only other work, so it may be an older file"

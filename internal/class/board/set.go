@@ -106,6 +106,38 @@ func (b *Board) results(s *student) map[string]map[string]*result {
 	return all
 }
 
+// withComments returns a student's results with nil for each exercise that has only a comment.
+func withComments(s *student, results map[string]map[string]*result) map[string]map[string]*result {
+	all := maps.Clone(results)
+	for x, comment := range s.comments {
+		if comment == "" || all[x.lab][x.id] != nil {
+			continue
+		}
+		lab := map[string]*result{x.id: nil}
+		maps.Copy(lab, all[x.lab])
+		all[x.lab] = lab
+	}
+	return all
+}
+
+// untriedMark returns the mark of an exercise that has only a comment.
+func (b *Board) untriedMark(s *student, lab, id string) Mark {
+	a, _ := b.assigned.find(lab, id)
+	x, _ := b.course.exercise(lab, id)
+	return Mark{
+		Student: s.ID, Name: s.Name, Lab: lab, Exercise: id, Worth: x.Worth, Assignment: a.Name,
+		Comment: s.comments[exerciseID{lab, id}], Untried: true,
+	}
+}
+
+// Comment returns the instructor's comment on a student's exercise, or "".
+func (b *Board) Comment(id, lab, exercise string) string {
+	if s := b.person(id); s != nil {
+		return s.comments[exerciseID{lab, exercise}]
+	}
+	return ""
+}
+
 // overrule replaces the points of a mark with those that the instructor has set, which no rule or doubt reduces.
 func (b *Board) overrule(m *Mark, set class.SetMark, r *result) {
 	m.Set = true

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"net/url"
 
@@ -56,9 +57,26 @@ func (c *Client) SetMark(ctx context.Context, id string, m class.SetMark) error 
 	return c.get(ctx, http.MethodPut, setMark(id, m.Lab, m.Exercise), m, nil)
 }
 
-// UndoMark takes back the last mark that was set for a student's exercise.
-func (c *Client) UndoMark(ctx context.Context, id, lab, exercise string) error {
-	return c.get(ctx, http.MethodDelete, setMark(id, lab, exercise), nil, nil)
+// UndoMark takes back the mark that applies to a student's exercise. Unless points is nil, the mark must have them.
+// Without points, the server refuses to take back a mark that an earlier undo has restored.
+func (c *Client) UndoMark(ctx context.Context, id, lab, exercise string, points *float64) (class.Undone, error) {
+	return c.undo(ctx, setMark(id, lab, exercise), points)
+}
+
+func (c *Client) undo(ctx context.Context, path string, points *float64) (undone class.Undone, err error) {
+	if points != nil {
+		path += "?points=" + url.QueryEscape(fmt.Sprint(*points))
+	}
+	answer, err := c.do(ctx, http.MethodDelete, path, nil)
+	if err != nil {
+		return undone, err
+	}
+	defer func() { _ = answer.Body.Close() }()
+
+	if answer.StatusCode != http.StatusNoContent { // a server with the same protocol may not name the marks
+		err = c.decode(answer, &undone)
+	}
+	return undone, err
 }
 
 func setMark(id, lab, exercise string) string {
@@ -70,9 +88,10 @@ func (c *Client) SetMarkForAll(ctx context.Context, m class.SetMark) error {
 	return c.get(ctx, http.MethodPut, markForAll(m.Lab, m.Exercise), m, nil)
 }
 
-// UndoMarkForAll takes back the last such mark in an exercise. If there is none, the server responds with 422.
-func (c *Client) UndoMarkForAll(ctx context.Context, lab, exercise string) error {
-	return c.get(ctx, http.MethodDelete, markForAll(lab, exercise), nil, nil)
+// UndoMarkForAll is like UndoMark for the last such mark in an exercise. If there is none, the server responds with
+// 422.
+func (c *Client) UndoMarkForAll(ctx context.Context, lab, exercise string, points *float64) (class.Undone, error) {
+	return c.undo(ctx, markForAll(lab, exercise), points)
 }
 
 func markForAll(lab, exercise string) string {

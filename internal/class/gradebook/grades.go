@@ -57,7 +57,7 @@ func gradesOf(marks board.Export) grades {
 		}
 	}
 
-	for _, m := range marks.Marks {
+	for _, m := range board.Started(marks.Marks) {
 		at := cell{m.Student, marks.ColumnOf(m)}
 		sum := all.points[at]
 		if m.Counts {

@@ -7,13 +7,16 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class/board"
 )
 
-// Notes returns what an instructor should know about a file before importing it.
-func (f Format) Notes(marks board.Export) (notes []string) {
-	add := func(text string, names []string) {
-		if len(names) > 0 {
-			notes = append(notes, text+": "+strings.Join(names, ", "))
-		}
+// note returns a note about some students, or none if there are no names.
+func note(text string, names []string) []string {
+	if len(names) == 0 {
+		return nil
 	}
+	return []string{text + ": " + strings.Join(names, ", ")}
+}
+
+// Notes returns what an instructor should know about the students in a file before importing it.
+func (f Format) Notes(marks board.Export) (notes []string) {
 	var nameOnly []string
 	unique, _ := identifier{of: func(r board.Row) string { return r.Name }}.identified(marks.Students)
 	for _, row := range unique {
@@ -26,8 +29,7 @@ func (f Format) Notes(marks board.Export) (notes []string) {
 	notes = append(notes, notesOn(marks, book.notDue, "%s is not due yet for %s, so it is empty and in no total "+
 		"(--early grades those who have started it)")...)
 	notes = append(notes, notesOn(marks, book.excused, "%s is in no total for those who are excused from it: %s")...)
-	add("left out, because they are dropped", marks.Dropped)
-	add("Canvas can find these students only by name, so check them there", nameOnly)
+	notes = append(notes, note("Canvas can find these students only by name, so check them there", nameOnly)...)
 	if f.Name == "canvas" && len(feedbackOf(marks)) > 0 {
 		notes = append(notes, "your reasons and comments are not in this file, because Canvas would import their "+
 			"column as an assignment; copy them from the column feedback of -o gradebook")

@@ -88,19 +88,21 @@ func (q Request) File(marks board.Export) (File, error) {
 	case isGradebook:
 		var missing []string
 		missing, err = f.Write(&text, marks)
-		if len(missing) > 0 {
-			out.Notes = []string{"left out, because the file would not identify them: " + strings.Join(missing, ", ")}
-		}
 		out.Name, out.MediaType = f.File, f.Content
 		out.Students -= len(missing)
-		out.Notes = append(out.Notes, f.Notes(marks)...)
+		out.Notes = slices.Concat(note("left out, because the file would not identify them", missing),
+			f.Notes(withoutStudents(marks, missing)))
 	case q.Format == "csv":
+		missing := withoutMarks(marks)
 		out.Name, out.MediaType = "class.csv", "text/csv; charset=utf-8"
+		out.Students -= len(missing)
+		out.Notes = note("left out, because they have no result in any exercise", missing)
 		err = marks.CSV(&text)
 	default:
 		out.Name, out.MediaType = "class.json", "application/json"
 		err = output.Print(&text, output.JSON, marks, output.Rows{})
 	}
+	out.Notes = append(out.Notes, note("left out, because they are dropped", marks.Dropped)...)
 	if errors.Is(err, ErrNobody) {
 		err = hint.Wrap(err, "import a list of students with `ddsctl class roster --import FILE`, "+
 			"or use the format gradebook")
@@ -111,4 +113,31 @@ func (q Request) File(marks board.Export) (File, error) {
 	}
 	out.Text = text.Bytes()
 	return out, err
+}
+
+// withoutStudents returns an export without the students who have some labels, and without their marks.
+func withoutStudents(marks board.Export, labels []string) board.Export {
+	isGone := map[string]bool{}
+	for _, row := range marks.Students {
+		isGone[row.ID] = slices.Contains(labels, row.Label())
+	}
+
+	marks.Students = slices.DeleteFunc(slices.Clone(marks.Students), func(row board.Row) bool { return isGone[row.ID] })
+	marks.Marks = slices.DeleteFunc(slices.Clone(marks.Marks), func(m board.Mark) bool { return isGone[m.Student] })
+	return marks
+}
+
+// withoutMarks returns the labels of the students who have no mark.
+func withoutMarks(marks board.Export) (labels []string) {
+	hasMark := map[string]bool{}
+	for _, m := range marks.Marks {
+		hasMark[m.Student] = true
+	}
+
+	for _, row := range marks.Students {
+		if !hasMark[row.ID] {
+			labels = append(labels, row.Label())
+		}
+	}
+	return labels
 }

@@ -95,8 +95,11 @@ func TestOnlyTheInstructorCorrectsMarks(t *testing.T) {
 	ada := r.join("Ada")
 	mark := class.SetMark{Lab: "cache", Exercise: "share", Points: 2, Reason: "<b>ill</b>"}
 	require.Equal(t, http.StatusUnauthorized, status(t, ada.SetMark(t.Context(), ada.ID, mark)))
-	require.Equal(t, http.StatusUnauthorized, status(t, ada.UndoMark(t.Context(), ada.ID, "cache", "share")))
-	_, err := ada.Regrade(t.Context(), class.RegradeRequest{Exercises: []string{"cache"}})
+	_, err := ada.UndoMark(t.Context(), ada.ID, "cache", "share", nil)
+	require.Equal(t, http.StatusUnauthorized, status(t, err))
+	code, _ := r.try(r.browser(), ada.bearer, request{"PATCH", "/api/students/" + ada.ID + "/marks/cache/share", "{}"})
+	require.Equal(t, http.StatusUnauthorized, code)
+	_, err = ada.Regrade(t.Context(), class.RegradeRequest{Exercises: []string{"cache"}})
 	require.Equal(t, http.StatusUnauthorized, status(t, err))
 	require.Equal(t, http.StatusNotFound, status(t, r.instructor().SetMark(t.Context(), "0123456789abcdef", mark)))
 

@@ -34,6 +34,8 @@ type browser struct {
 	next     int
 	answers  map[int]message
 	problems []string // errors in the browser's console
+	dialogs  []string // the types of those that pages have opened
+	agrees   bool     // the answer to confirm()
 }
 
 type message struct {
@@ -57,7 +59,8 @@ func openBrowser(t *testing.T) *browser {
 	// The sandbox needs a user other than root. The server has its own certificate, which other tests cover.
 	cmd := exec.Command(chromium, "--headless=new", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--ignore-certificate-errors",
 		"--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-quic",
-		"--host-resolver-rules=MAP class.test 127.0.0.1", "--user-data-dir="+t.TempDir(), "--remote-debugging-pipe", "about:blank")
+		"--host-resolver-rules=MAP class.test 127.0.0.1", "--user-data-dir="+t.TempDir(),
+		"--process-per-site", "--remote-debugging-pipe", "about:blank")
 	cmd.Env = privateFolders(t)
 	cmd.ExtraFiles = []*os.File{toRead, fromWrite}
 	// Its child processes write to the profile, so they must end before that is removed. They inherit this pipe, and
@@ -81,15 +84,55 @@ func openBrowser(t *testing.T) *browser {
 		_ = fromRead.Close()
 		<-read
 	})
+	b.newTab(false)
+	return b
+}
+
+// tab is a page of the browser.
+type tab struct{ target, session string }
+
+// newTab opens a tab, which receives the next commands. One in a window of its own stays visible.
+func (b *browser) newTab(hasOwnWindow bool) tab {
+	b.session = ""
 	var target struct{ TargetID string }
-	b.call("Target.createTarget", map[string]any{"url": "about:blank"}, &target)
+	options := map[string]any{"url": "about:blank"}
+	if hasOwnWindow {
+		options["newWindow"] = true
+	}
+	b.call("Target.createTarget", options, &target)
 	var attached struct{ SessionID string }
 	b.call("Target.attachToTarget", map[string]any{"targetId": target.TargetID, "flatten": true}, &attached)
 	b.session = attached.SessionID
 	for _, domain := range []string{"Page", "Runtime", "Log", "Network"} {
 		b.call(domain+".enable", nil, nil)
 	}
-	return b
+	return tab{target.TargetID, b.session}
+}
+
+// closeTab closes a tab, and goes back to the one with a session.
+func (b *browser) closeTab(old tab, session string) {
+	b.session = ""
+	b.call("Target.closeTarget", map[string]any{"targetId": old.target}, nil)
+	b.session = session
+	b.call("Page.bringToFront", nil, nil)
+}
+
+// answerDialog lets a page be left, and answers a question as b.agrees does. The caller holds b.mu.
+func (b *browser) answerDialog(opening message) {
+	var dialog struct{ Type string }
+	_ = json.Unmarshal(opening.Params, &dialog) // an empty type fails the test that expects another
+	b.dialogs = append(b.dialogs, dialog.Type)
+	b.next++
+	const answer = `{"id":%d,"sessionId":%q,"method":"Page.handleJavaScriptDialog","params":{"accept":%t}}` + "\x00"
+	_, _ = fmt.Fprintf(b.out, answer, b.next, opening.SessionID, b.agrees || dialog.Type == "beforeunload")
+}
+
+// takeDialogs returns the types of the dialogs since the last call, and sets the answer to further questions.
+func (b *browser) takeDialogs(agrees bool) (types []string) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	types, b.dialogs, b.agrees = b.dialogs, nil, agrees
+	return types
 }
 
 // privateFolders returns an environment in which Chromium leaves nothing in the user's home or temporary folder.
@@ -125,6 +168,8 @@ func (b *browser) read(r *bufio.Reader) {
 		switch {
 		case m.ID != 0:
 			b.answers[m.ID] = m
+		case m.Method == "Page.javascriptDialogOpening":
+			b.answerDialog(m)
 		case strings.Contains(string(m.Params), "ERR_NETWORK_CHANGED"), strings.Contains(string(m.Params), "ERR_SOCKET_NOT_CONNECTED"):
 			// If another test creates or removes a network on this machine, Chromium drops all connections. The page
 			// then reconnects.
@@ -233,11 +278,16 @@ func (b *browser) open(url, expression, want string) {
 // until waits until an expression has a value in the page.
 func (b *browser) until(expression, want string) {
 	b.t.Helper()
-	got := ""
-	require.Eventually(b.t, func() bool {
-		got = b.value(expression)
-		return got == want
-	}, time.Minute, 50*time.Millisecond, "%s should become %q", expression, want)
+	for end := time.Now().Add(time.Minute); ; time.Sleep(50 * time.Millisecond) {
+		got := b.value(expression)
+		if got == want {
+			return
+		}
+		if time.Now().After(end) {
+			b.t.Fatalf("%s is %q, and should become %q; the page has: %.1500s", expression, got, want,
+				b.value("document.body.innerText"))
+		}
+	}
 }
 
 func (b *browser) seen() []string {

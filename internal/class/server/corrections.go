@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"net/http"
 	"slices"
 	"strings"
@@ -12,7 +11,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/board"
-	"github.com/ddsctl/ddsctl/internal/class/standing"
 	"github.com/ddsctl/ddsctl/internal/class/store"
 )
 
@@ -23,15 +21,19 @@ type refusalError struct{ error }
 
 func refusef(format string, args ...any) error { return refusalError{fmt.Errorf(format, args...)} }
 
-// errOutdated means that a request names a grade that no longer applies.
-var errOutdated = errors.New("this grade has changed in the meantime, so nothing was done")
+// conflictError means that a request is about a grade or a comment that no longer applies.
+type conflictError struct{ error }
+
+func conflictf(format string, args ...any) error { return conflictError{fmt.Errorf(format, args...)} }
+
+var errOutdated = conflictf("this grade has changed in the meantime, so nothing was done")
 
 // notCorrected responds to a correction that has failed.
 func (s *Server) notCorrected(w http.ResponseWriter, r *http.Request, e Entry, err error) {
 	switch {
 	case errors.As(err, new(refusalError)):
 		s.fail(w, http.StatusUnprocessableEntity, err.Error())
-	case errors.Is(err, errOutdated):
+	case errors.As(err, new(conflictError)):
 		s.fail(w, http.StatusConflict, err.Error())
 	case errors.Is(err, store.ErrNoStudent):
 		s.fail(w, http.StatusNotFound, err.Error())
@@ -163,152 +165,4 @@ func (s *Server) judgedBoard(ctx context.Context) (*board.Board, error) {
 		return nil, refusef("the server is still grading evidence; try again in a minute")
 	}
 	return whole, nil
-}
-
-// setMark sets a student's mark or comment (PUT), or takes a mark back (DELETE): the one whose ID is in the parameter
-// set, or else the last one.
-func (s *Server) setMark(w http.ResponseWriter, r *http.Request) {
-	e := Entry{Action: "mark", Actor: instructor, About: about(r), Address: address(r), Outcome: done}
-	var m class.SetMark
-	change := s.addMark
-	if r.Method == http.MethodDelete {
-		e.Action = "undo-mark"
-		change = func(ctx context.Context, id string, m class.SetMark) error {
-			return s.undoMark(ctx, id, m, r.URL.Query().Get("set"))
-		}
-	} else if err := read(w, r, maxCorrection, &m); err != nil {
-		s.malformed(w, r, e, err)
-		return
-	}
-	m.Lab, m.Exercise = r.PathValue("lab"), r.PathValue("exercise")
-
-	id := r.PathValue("student")
-	before, after := board.New(s.options.Course), board.New(s.options.Course)
-	err := s.store.ReadStudent(r.Context(), id, fold(before))
-	if err == nil {
-		err = change(r.Context(), id, m)
-	}
-	if err == nil {
-		err = s.store.ReadStudent(r.Context(), id, fold(after))
-	}
-	if err != nil {
-		s.notCorrected(w, r, e, err)
-		return
-	}
-
-	c := class.MarkChange{Lab: m.Lab, Exercise: m.Exercise, Worth: s.worthOf(m)}
-	c.Before = pointsIn(before.Marks(id), m)
-	c.After = pointsIn(after.Marks(id), m)
-	e.Detail = inWords(c)
-	switch {
-	case m.Comment != nil:
-		e.Action, e.Detail = "comment", m.Lab+"/"+m.Exercise+": "+*m.Comment
-	case m.Reason != "":
-		e.Detail += ": " + m.Reason
-	}
-	s.audit.add(e)
-	w.WriteHeader(http.StatusNoContent)
-}
-
-func pointsIn(marks []board.Mark, of class.SetMark) float64 {
-	for _, m := range marks {
-		if m.Lab == of.Lab && m.Exercise == of.Exercise {
-			return m.Points
-		}
-	}
-	return 0
-}
-
-// worthOf returns what the exercise of a mark is worth now, or 0 if the course does not have it.
-func (s *Server) worthOf(m class.SetMark) int {
-	for _, x := range s.exercises(m.Lab) {
-		if x.ID == m.Exercise {
-			return x.Worth
-		}
-	}
-	return 0
-}
-
-// completed checks a mark, and adds what the server sets.
-func (s *Server) completed(m class.SetMark) (class.SetMark, error) {
-	if m.Worth = s.worthOf(m); m.Worth == 0 {
-		return m, refusef("the class has no exercise %.64s/%.64s", m.Lab, m.Exercise)
-	}
-	if err := m.Check(); err != nil {
-		return m, refusalError{err}
-	}
-
-	m.Points = math.Round(m.Points*100) / 100
-	m.Time = s.options.Now().UTC()
-	return m, nil
-}
-
-// addMark stores a mark or a comment, unless the same one applies already. Otherwise a repeated request would have to
-// be undone twice.
-func (s *Server) addMark(ctx context.Context, id string, m class.SetMark) error {
-	m, err := s.completed(m)
-	if err != nil {
-		return err
-	}
-	rules, err := s.store.Standing(ctx)
-	if err != nil {
-		return err
-	}
-
-	return s.store.ChangeMarks(ctx, id, func(history []class.SetMark) ([]class.SetMark, error) {
-		i := lastLike(history, m)
-		if i < 0 || !saysTheSame(history[i], m) {
-			return append(history, m), nil
-		}
-		if m.Comment == nil && standing.Applying(rules.Marks, class.Student{ID: id}, history[i]) >= 0 {
-			return append(history, m), nil // a mark for all students has replaced it
-		}
-		return history, nil
-	})
-}
-
-// lastLike returns the index of the last mark in the exercise of m, or of the last comment if m is one. It may be -1.
-func lastLike(history []class.SetMark, m class.SetMark) int {
-	for i, old := range slices.Backward(history) {
-		if old.Lab == m.Lab && old.Exercise == m.Exercise && (old.Comment == nil) == (m.Comment == nil) {
-			return i
-		}
-	}
-	return -1
-}
-
-func saysTheSame(a, b class.SetMark) bool {
-	if a.Comment != nil {
-		return *a.Comment == *b.Comment
-	}
-	a.Time = b.Time
-	return a == b
-}
-
-// undoMark takes back the mark that applies to a student: their own, or the one for all students. If named is not
-// "", it must be the ID of that mark.
-func (s *Server) undoMark(ctx context.Context, id string, m class.SetMark, named string) error {
-	one := board.New(s.options.Course)
-	if err := s.store.ReadStudent(ctx, id, fold(one)); err != nil {
-		return err
-	}
-
-	record := one.SetIn(id, m.Lab, m.Exercise)
-	if who, known := one.Student(id); known {
-		m.Time = one.SetAt(record, m.Lab, m.Exercise)
-		if applied, err := s.except(ctx, who, m, named); applied || err != nil {
-			return err
-		}
-	}
-
-	return s.store.ChangeMarks(ctx, record, func(history []class.SetMark) ([]class.SetMark, error) {
-		i := lastLike(history, m)
-		switch {
-		case named != "" && (i < 0 || history[i].ID() != named):
-			return nil, errOutdated
-		case i < 0:
-			return nil, refusef("no grade was set for %.64s/%.64s, so there is nothing to undo", m.Lab, m.Exercise)
-		}
-		return slices.Delete(history, i, i+1), nil
-	})
 }

@@ -128,16 +128,21 @@ func (b *browser) draw(file string) {
 	require.NoError(b.t, os.WriteFile(file, data, 0o600))
 }
 
-// fits checks that the page needs no sideways scrolling on a phone and on a laptop. With DDSCTL_LOOK, it draws both.
+// fits checks on a phone and on a laptop that the page needs no sideways scrolling, and that no box scrolls or cuts its
+// content, except for fields and diffs. With DDSCTL_LOOK, it draws both.
 func (b *browser) fits(name string) {
 	b.t.Helper()
-	const isCut = `[document.documentElement, ...document.querySelectorAll(".results .wide")]` +
-		`.some((e) => e.scrollWidth > e.clientWidth) || innerWidth > `
+	const isWide = `document.documentElement.scrollWidth > document.documentElement.clientWidth || innerWidth > `
+	const cut = `[...document.querySelectorAll("main *:not(input, select, progress, .diff, svg)")]
+		.filter((e) => getComputedStyle(e).overflow !== "visible")
+		.filter((e) => e.scrollWidth > e.clientWidth || e.scrollHeight > e.clientHeight)
+		.map((e) => e.cloneNode().outerHTML).join() || "nothing"`
 	for _, width := range []int{360, 1280} {
 		b.screen(width, 720, "light")
 		if folder := os.Getenv("DDSCTL_LOOK"); folder != "" {
 			b.draw(filepath.Join(folder, fmt.Sprintf("%s-%d.png", name, width)))
 		}
-		assert.Equal(b.t, "false", b.value(fmt.Sprint(isCut, width)), "%s at %d", name, width)
+		assert.Equal(b.t, "false", b.value(fmt.Sprint(isWide, width)), "%s at %d", name, width)
+		assert.Equal(b.t, "nothing", b.value(cut), "%s at %d", name, width)
 	}
 }

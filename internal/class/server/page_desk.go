@@ -9,10 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class/board"
 )
 
-const (
-	maxHardest = 15 // exercises in the list of the hardest ones
-	maxListed  = 50 // entries in each of the lists above the table
-)
+const maxHardest = 15 // exercises in the list of the hardest ones
 
 // desk is the data of the instructor's page.
 type desk struct {
@@ -28,10 +25,8 @@ type deskBoard struct {
 	Stale     bool
 	Table     table
 	Attention []class.Attention
-	// MoreStuck and MoreAttention are the numbers of entries that are left out.
-	MoreStuck, MoreAttention int
-	Active                   int     // students with at least one submission
-	Mean                     float64 // points per student
+	Active    int     // students with at least one submission
+	Mean      float64 // points per student
 }
 
 // deskRow is a student with one cell per lab.
@@ -44,11 +39,8 @@ type deskRow struct {
 	position   int    // by name
 }
 
-func (s *Server) deskBoard(query url.Values) deskBoard {
-	now := s.live.summary()
-	out := deskBoard{View: now.view, Version: now.version, Stale: now.stale}
-	out.Attention, out.MoreAttention = firstEntries(now.export.ByReason)
-	out.Stuck, out.MoreStuck = firstEntries(out.Stuck)
+func deskBoardOf(now summary, query url.Values) deskBoard {
+	out := deskBoard{View: now.view, Version: now.version, Stale: now.stale, Attention: now.export.ByReason}
 	first := map[string]string{}
 	for _, m := range now.export.Marks {
 		if !m.Judged.Doubtful() || m.Accepted {
@@ -79,10 +71,6 @@ func (s *Server) deskBoard(query url.Values) deskBoard {
 	return out
 }
 
-func firstEntries[T any](all []T) (first []T, more int) {
-	return all[:min(maxListed, len(all))], max(0, len(all)-maxListed)
-}
-
 // inLab returns a student's progress in a lab, and false if the student has not started it.
 func inLab(row board.Row, lab string) (board.Progress, bool) {
 	for _, p := range row.Labs {
@@ -99,15 +87,16 @@ func (s *Server) home(w http.ResponseWriter, r *http.Request) {
 		s.render(w, http.StatusOK, "login.html", entrance{Class: s.live.kept().Name})
 		return
 	}
-	now := s.deskBoard(r.URL.Query())
-	if unchanged(w, r, now.Version) {
+	now := s.live.summary()
+	if unchanged(w, r, now.version) {
 		return
 	}
 
 	kept := s.live.kept() // after the version, so that it is not older
 	s.render(w, http.StatusOK, "desk.html", desk{
 		Class: kept.Name, JoinLink: s.options.JoinLink, Code: s.options.Code, Closed: kept.Closed,
-		ProjectorLink: s.options.url() + "/projector#token=" + projectorToken(kept), Board: now,
+		ProjectorLink: s.options.url() + "/projector#token=" + projectorToken(kept),
+		Board:         deskBoardOf(now, r.URL.Query()),
 	})
 }
 
@@ -117,7 +106,7 @@ func (s *Server) boardPart(w http.ResponseWriter, r *http.Request) {
 		s.fail(w, http.StatusUnauthorized, "only the instructor may do this")
 		return
 	}
-	if now := s.deskBoard(r.URL.Query()); !unchanged(w, r, now.Version) {
-		s.render(w, http.StatusOK, "board.html", now)
+	if now := s.live.summary(); !unchanged(w, r, now.version) {
+		s.render(w, http.StatusOK, "board.html", deskBoardOf(now, r.URL.Query()))
 	}
 }

@@ -77,15 +77,14 @@ func sortsAndSearches(t *testing.T, _ *room, b *browser) {
 
 func staysInSight(t *testing.T, _ *room, b *browser) {
 	overflow := `document.documentElement.scrollWidth > document.documentElement.clientWidth`
-	cut := `document.querySelector("#roster").closest(".wide").scrollWidth > document.querySelector(".wide").clientWidth`
-	for _, width := range []int{390, 1366, 1920} {
+	for _, width := range []int{390, 1280, 1366, 1920} {
 		b.screen(width, 800, "light")
-		require.Equal(t, "false", b.value(overflow), "the page has no sideways scrolling at %d", width)
-		require.Equal(t, "false", b.value(cut), "all columns fit into %d: %s", width, b.value(`[...document.querySelectorAll("#roster thead th")].map((h) => h.offsetWidth) + " in " + document.querySelector(".wide").clientWidth`))
+		require.Equal(t, "false", b.value(overflow), "all columns fit into %d", width)
 	}
 	b.screen(900, 500, "light") // too narrow for twelve labs
-	require.Equal(t, "true", b.value(cut))
-	b.value(`{ const w = document.querySelector(".wide"); w.scrollIntoView(); w.scrollTo(400, 600); }`)
+	require.Equal(t, "true", b.value(overflow))
+	b.value(`document.querySelector("#roster tbody tr:nth-child(20)").scrollIntoView({block: "center"})`)
+	b.value(`scrollBy(400, 0)`)
 	visible := func(selector string) string {
 		return b.value(`{ const e = document.querySelector("` + selector + `"); const r = e.getBoundingClientRect(); e.contains(document.elementFromPoint(r.x + r.width / 2, r.y + r.height / 2)); }`)
 	}

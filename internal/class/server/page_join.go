@@ -19,6 +19,7 @@ type joinSteps struct {
 	Systems, Offered []StudentSystem
 	Programs, Images Downloads
 	Student          class.Student // of a personal link
+	Label            string        // the student's name, with what tells them from namesakes
 	// JoinCommand is "" until a student with the common link has typed a valid name.
 	JoinCommand, Name, NameProblem string
 	Lab                            StartingLab
@@ -75,6 +76,7 @@ func (s *Server) joinSteps(w http.ResponseWriter, r *http.Request) {
 	}
 	switch name, err := class.Name(steps.Name); {
 	case student.ID != "":
+		steps.Label = s.labelOf(student)
 		steps.JoinCommand = steps.Join(link.String("/join"), "")
 	case err == nil:
 		steps.JoinCommand = steps.Join(link.String("/join"), name)
@@ -82,6 +84,14 @@ func (s *Server) joinSteps(w http.ResponseWriter, r *http.Request) {
 		steps.NameProblem = err.Error()
 	}
 	s.render(w, http.StatusOK, "steps.html", steps)
+}
+
+func (s *Server) labelOf(student class.Student) string {
+	row, err := s.live.summary().view.Named(student.ID)
+	if err != nil { // the record was merged into another one
+		return student.Name
+	}
+	return row.Label()
 }
 
 // plainOrigin matches the addresses that are safe in a command.

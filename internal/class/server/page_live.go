@@ -8,13 +8,13 @@ import (
 )
 
 const (
-	liveInterval = time.Second // minimum time between two updates of a page
+	liveInterval = time.Second // minimum time between two events
 	heartbeat    = 15 * time.Second
 )
 
-// watch notifies a page when the class has changed. It sends server-sent events: "board" with a new version, and "still"
-// regularly, so that proxies keep the connection and the page notices if a proxy holds the events back. allowed is
-// asked again before each event, because the ticket may have expired.
+// watch notifies a script when the class has changed; the pages poll instead. It sends server-sent events: "board" with
+// a new version, and "still" regularly, so that proxies keep the connection. allowed is asked again before each event,
+// because the ticket may have expired.
 func (s *Server) watch(allowed func(*http.Request) bool) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		if !allowed(r) {
@@ -25,7 +25,7 @@ func (s *Server) watch(allowed func(*http.Request) bool) http.HandlerFunc {
 		case s.watchers <- struct{}{}:
 			defer func() { <-s.watchers }()
 		default:
-			s.fail(w, http.StatusServiceUnavailable, "too many open pages")
+			s.fail(w, http.StatusServiceUnavailable, "too many open streams")
 			return
 		}
 		flow := http.NewResponseController(w)

@@ -2,7 +2,9 @@ package server
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
+	"hash/fnv"
 	"net/http"
 	"slices"
 	"strings"
@@ -20,8 +22,18 @@ import (
 type sourcePage struct {
 	Class    string
 	Student  string // the name, with its tag
-	Mark     board.Mark
+	Mark     studentMark
+	Version  uint64
+	Stale    bool
 	Versions []sourceVersion
+}
+
+// version identifies the page's content. With the version of the whole class, every submission of another student
+// would add an entry about this source to the audit log.
+func (p sourcePage) version() uint64 {
+	hash := fnv.New64a()
+	_ = json.NewEncoder(hash).Encode([]any{p.Student, p.Stale, p.Mark.Mark, p.Mark.Stored}) // a hash cannot fail
+	return hash.Sum64()
 }
 
 // sourceVersion is the source of one attempt.
@@ -85,16 +97,22 @@ func (s *Server) sourceView(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 
-	out := sourcePage{Class: s.live.kept().Name}
-	out.Mark = s.markOf(r.PathValue("student"), r.PathValue("lab"), r.PathValue("exercise"))
-	if row, err := s.live.summary().view.Named(out.Mark.Student); err == nil {
+	now, at := s.live.summary(), placeOf(r)
+	out := sourcePage{Class: s.live.kept().Name, Stale: now.stale}
+	out.Mark.Mark = s.markOf(at.student, at.lab, at.exercise)
+	s.live.read(func(b *board.Board) { out.Mark.Stored = at.feedbackIn(b) })
+	if row, err := now.view.Named(out.Mark.Student); err == nil {
 		out.Student = row.Label()
+	}
+	out.Version = out.version()
+	if unchanged(w, r, out.Version) {
+		return
 	}
 
 	starts, status := s.taughtLabs(), http.StatusNotFound
 	e := Entry{Action: "source", Actor: instructor, About: about(r), Address: address(r)}
-	for _, a := range attempts.Of(out.Mark) {
-		version, err := s.sourceOf(r.Context(), starts, out.Mark, a)
+	for _, a := range attempts.Of(out.Mark.Mark) {
+		version, err := s.sourceOf(r.Context(), starts, out.Mark.Mark, a)
 		if err != nil {
 			s.broken(w, r, e, err)
 			return

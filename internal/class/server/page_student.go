@@ -31,12 +31,12 @@ type studentLab struct {
 // studentMark is a student's result in an exercise, with its reason in words.
 type studentMark struct {
 	board.Mark
-	Tried        bool
 	Extra        bool // the exercise is not assigned, although others are
+	Optional     bool
 	Decide       bool // the instructor can accept the mark, or has accepted it
 	HasSource    bool // the student has handed in files for it
 	WrongChoices []string
-	SetID        string // of the grade that the instructor has set
+	Stored       storedFeedback
 	// Failing is the last attempt at a task that is not passed yet, or nil.
 	Failing        *sourceVersion
 	Result, Reason string
@@ -51,11 +51,13 @@ var verdicts = map[class.Verdict]string{
 }
 
 func describe(m board.Mark, stuck bool) studentMark {
-	out := studentMark{Mark: m, Tried: true, Reason: m.Why, When: m.Received}
+	out := studentMark{Mark: m, Reason: m.Why, When: m.Received}
 	if out.Reason == "" {
 		out.Reason = cmp.Or(m.Unproved, verdicts[m.Judged])
 	}
 	switch {
+	case m.Untried:
+		out.Result, out.Tone = "Not tried", "none"
 	case m.Excused:
 		out.Result = "Excused"
 	case m.Set:
@@ -130,44 +132,57 @@ func (s *Server) addFailing(ctx context.Context, labs []studentLab) error {
 	return nil
 }
 
-// studentLabs returns the labs that the class has worked on, with the exercises that the student has not tried, and
-// then the labs that only the student has.
-func (s *Server) studentLabs(b *board.Board, now summary, row board.Row) []studentLab {
+// studentLabs returns the labs that the class has worked on, then the other assigned ones, and then those that only
+// the student has.
+func (s *Server) studentLabs(b *board.Board, now summary, row board.Row) (list []studentLab) {
 	marks := map[string][]board.Mark{}
-	names := slices.Clone(now.view.Labs)
+	names := slices.Concat(now.view.Labs, now.export.Labs)
 	for _, m := range b.Marks(row.ID) {
 		marks[m.Lab] = append(marks[m.Lab], m)
-		if !slices.Contains(names, m.Lab) {
-			names = append(names, m.Lab)
-		}
+		names = append(names, m.Lab)
 	}
-	var list []studentLab
-	for _, name := range names {
+
+	for i, name := range names {
+		if slices.Index(names, name) < i {
+			continue
+		}
 		one := studentLab{Name: name}
-		for _, m := range marks[name] {
-			stuck := slices.ContainsFunc(row.Stuck, func(x board.Stuck) bool { return x.Lab == name && x.Exercise == m.Exercise })
-			mark := describe(m, stuck)
-			mark.Decide = m.Judged.Doubtful() && !m.Set && s.inCourse(name, m.Exercise)
-			mark.WrongChoices = b.WrongChoices(m.Student, m.Lab, m.Exercise)
-			if set, isSet := b.SetMark(m.Student, m.Lab, m.Exercise); isSet {
-				mark.SetID = set.ID()
-			}
-			mark.HasSource = s.hasSource(m)
-			one.Marks = append(one.Marks, mark)
-		}
-		for _, x := range s.exercises(name) {
-			tried := slices.ContainsFunc(marks[name], func(m board.Mark) bool { return m.Exercise == x.ID })
-			if !tried && !x.Optional {
-				one.Marks = append(one.Marks, studentMark{Mark: board.Mark{Exercise: x.ID, Worth: x.Worth}, Result: "Not tried", Tone: "none"})
-			}
-		}
-		for i, m := range one.Marks {
-			includes := func(a class.Assignment) bool { return a.Includes(name, m.Exercise) }
-			one.Marks[i].Extra = len(now.view.Assignments) > 0 && !slices.ContainsFunc(now.view.Assignments, includes)
+		for _, m := range s.withUntried(row.ID, name, marks[name]) {
+			one.Marks = append(one.Marks, s.studentMark(b, now, row, m))
 		}
 		list = append(list, one)
 	}
 	return list
+}
+
+// withUntried returns a mark for each exercise of a lab, in their order, and then the marks of former exercises.
+func (s *Server) withUntried(student, lab string, marks []board.Mark) (all []board.Mark) {
+	for _, x := range s.exercises(lab) {
+		m := board.Mark{Student: student, Lab: lab, Exercise: x.ID, Worth: x.Worth, Untried: true}
+		if i := slices.IndexFunc(marks, func(m board.Mark) bool { return m.Exercise == x.ID }); i >= 0 {
+			m = marks[i]
+			marks = slices.Delete(marks, i, i+1)
+		}
+		all = append(all, m)
+	}
+	return append(all, marks...)
+}
+
+func (s *Server) studentMark(b *board.Board, now summary, row board.Row, m board.Mark) studentMark {
+	isStuck := func(x board.Stuck) bool { return x.Lab == m.Lab && x.Exercise == m.Exercise }
+	isOptional := func(x board.Exercise) bool { return x.ID == m.Exercise && x.Optional }
+	includes := func(a class.Assignment) bool { return a.Includes(m.Lab, m.Exercise) }
+
+	mark := describe(m, slices.ContainsFunc(row.Stuck, isStuck))
+	mark.Extra = len(now.view.Assignments) > 0 && !slices.ContainsFunc(now.view.Assignments, includes)
+	mark.Optional = slices.ContainsFunc(s.exercises(m.Lab), isOptional)
+	mark.Stored = place{m.Student, m.Lab, m.Exercise}.feedbackIn(b)
+	if !m.Untried {
+		mark.Decide = m.Judged.Doubtful() && !m.Set && s.inCourse(m.Lab, m.Exercise)
+		mark.WrongChoices = b.WrongChoices(m.Student, m.Lab, m.Exercise)
+		mark.HasSource = s.hasSource(m)
+	}
+	return mark
 }
 
 // exercises returns the exercises of a lab in the course, or nil if the course does not have the lab.

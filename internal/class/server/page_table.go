@@ -18,10 +18,13 @@ import (
 // rowsPerPage is the number of students that the instructor's page shows at a time.
 const rowsPerPage = 100
 
-// table is the part of the students that a request selects with the parameters find, sort, order and page.
+// table is the part of the students that a request selects with the parameters find, group, sort, order and
+// page.
 type table struct {
-	Find, sort, order string
-	Shown             []deskRow
+	Find, Group, sort, order string
+	Shown                    []deskRow
+	// Groups are those of all students.
+	Groups []string
 	// First and Last are the positions of the shown students among the Found ones.
 	First, Last, Found int
 	// Previous and Next are the addresses of those pages, or "".
@@ -31,8 +34,16 @@ type table struct {
 // tableOf selects among rows, which are sorted by name. It changes them.
 func tableOf(rows []deskRow, query url.Values) table {
 	t := table{Find: query.Get("find"), sort: cmp.Or(query.Get("sort"), "name"), order: "ascending"}
-	matches := board.Search(t.Find)
-	rows = slices.DeleteFunc(rows, func(r deskRow) bool { return !matches(r.Row) })
+	t.Group, t.Groups = query.Get("group"), groupsOf(rows)
+	if t.Group != "" && !slices.Contains(t.Groups, t.Group) { // the menu must show what selects the rows
+		t.Groups = append(t.Groups, t.Group)
+	}
+	matches := t.search()
+	rows = slices.DeleteFunc(rows, func(r deskRow) bool {
+		isInGroup := t.Group == "" || class.InGroup(r.Group, t.Group)
+		return !isInGroup || !matches(r.Row)
+	})
+
 	sign := 1
 	if query.Get("order") == "descending" {
 		t.order, sign = "descending", -1
@@ -53,8 +64,31 @@ func tableOf(rows []deskRow, query url.Values) table {
 	return t
 }
 
+// groupsOf returns the groups of some students, sorted and each in one spelling.
+func groupsOf(rows []deskRow) (groups []string) {
+	for _, r := range rows {
+		groups = append(groups, class.EachGroup(r.Group)...)
+	}
+	compare := func(x, y string) int { return strings.Compare(class.FoldGroup(x), class.FoldGroup(y)) }
+	slices.SortStableFunc(groups, compare)
+	return slices.CompactFunc(groups, func(x, y string) bool { return compare(x, y) == 0 })
+}
+
+// search returns the test for the text in the search field. The name of a group, with or without the word "group",
+// selects only that group: a name such as A is also a part of most students' names.
+func (t table) search() func(board.Row) bool {
+	plain := func(name string) string { return strings.TrimPrefix(class.FoldGroup(name), "group") }
+	for _, group := range t.Groups {
+		if plain(group) == plain(t.Find) && plain(group) != "" {
+			return func(row board.Row) bool { return class.InGroup(row.Group, group) }
+		}
+	}
+	return board.Search(t.Find)
+}
+
 func (t table) address(page int) string {
 	query := url.Values{"find": {t.Find}, "sort": {t.sort}, "order": {t.order}, "page": {strconv.Itoa(page)}}
+	query.Set("group", t.Group)
 	return "/?" + query.Encode() + "#roster-title"
 }
 

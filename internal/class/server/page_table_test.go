@@ -27,3 +27,26 @@ func TestALargeClassIsSortedAndSearchedAcrossItsPages(t *testing.T) {
 	require.Equal(t, "Zoë 249", show("/?find=zoe+249&page=9").Shown[0].Name)
 	require.Empty(t, show("/?find=nobody&page=-1").Shown)
 }
+
+func TestAGroupIsChosenOrSearchedByItsName(t *testing.T) {
+	show := func(query url.Values) (names string, groups []string) {
+		var rows []deskRow
+		for i, group := range []string{"A", "a and B", "Group 1", "Group 10, B", ""} {
+			rows = append(rows, deskRow{Row: board.Row{Name: fmt.Sprint("Ada ", i), Group: group}, position: i})
+		}
+		table := tableOf(rows, query)
+		for _, r := range table.Shown {
+			names += r.Name[len("Ada "):]
+		}
+		return names, table.Groups
+	}
+
+	for text, want := range map[string]string{"A": "01", "Group a": "01", "b": "13", "group 1": "2", "ad": "01234"} {
+		names, groups := show(url.Values{"find": {text}})
+		require.Equal(t, want, names, text)
+		require.Equal(t, []string{"A", "B", "Group 1", "Group 10"}, groups)
+	}
+	names, _ := show(url.Values{"group": {"B"}, "find": {"ada 3"}})
+	require.Equal(t, "3", names)
+	require.Contains(t, table{Group: "B"}.address(2), "group=B")
+}

@@ -37,7 +37,16 @@ type week struct {
 
 // newWeek serves a class with two assignments, which were due an hour ago, and logs in.
 func newWeek(t *testing.T, b *browser) week {
+	b.t = t
+	b.screen(1280, 720, "light")
+	w := week{serveWeek(t, func(*Options) {}), b}
+	w.visit("/#token=" + w.tokens.Instructor)
+	return w
+}
+
+func serveWeek(t *testing.T, change func(*Options)) *room {
 	r := serve(t, func(o *Options) {
+		change(o)
 		o.JoinLink, o.Code = "https://class.test/join#token=common", "class.test/7KQ2M-9XWTP"
 		o.Course = board.Course{Labs: []board.Lab{{Slug: sidecar, Exercises: []board.Exercise{
 			{ID: "the-other-door", Worth: 1, Kind: board.Choice},
@@ -63,12 +72,7 @@ func newWeek(t *testing.T, b *browser) week {
 		_, err := r.instructor().Assign(t.Context(), a)
 		require.NoError(t, err)
 	}
-
-	b.t = t
-	b.screen(1280, 720, "light")
-	w := week{r, b}
-	w.visit("/#token=" + r.tokens.Instructor)
-	return w
+	return r
 }
 
 const pageState = `document.querySelector("#state")?.textContent`
@@ -121,11 +125,23 @@ func (b *browser) shows(selector, text string) {
 // click clicks an element with the mouse. count is 2 for the second click of a double click.
 func (b *browser) click(selector string, count int) {
 	b.t.Helper()
-	var at struct{ X, Y float64 }
+	b.clickAt(b.middleOf(selector), count)
+}
+
+type point struct{ X, Y float64 }
+
+// middleOf scrolls to an element, and returns its place in the window.
+func (b *browser) middleOf(selector string) (at point) {
+	b.t.Helper()
 	middle := b.value(fmt.Sprintf(`{ const e = document.querySelector(%q); e.scrollIntoView({block: "center"});
 		const r = e.getBoundingClientRect();
 		JSON.stringify({x: r.x + r.width / 2, y: r.y + r.height / 2}); }`, selector))
 	require.NoError(b.t, json.Unmarshal([]byte(middle), &at), selector)
+	return at
+}
+
+func (b *browser) clickAt(at point, count int) {
+	b.t.Helper()
 	for _, kind := range []string{"mousePressed", "mouseReleased"} {
 		event := map[string]any{"type": kind, "x": at.X, "y": at.Y, "button": "left", "clickCount": count}
 		b.call("Input.dispatchMouseEvent", event, nil)
@@ -167,11 +183,11 @@ func TestAnInstructorsWeekInABrowser(t *testing.T) {
 	}{
 		{"a download names what it lacks", downloadsGrades},
 		{"a page is current after a restart", survivesARestart},
-		{"a double click undoes one grade", undoesOneGrade},
 		{"a stuck student gets help", helpsAStudent},
 		{"the projector counts what is assigned", projectsWhatIsAssigned},
 		{"a closed link is not offered", hidesAClosedLink},
 		{"names are found as people type them", findsNames},
+		{"a personal link tells namesakes apart", tellsNamesakesApart},
 		{"logging out ends the login", logsOutAndIn},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.try(t, newWeek(t, b)) })
@@ -186,6 +202,10 @@ func downloadsGrades(t *testing.T, w week) {
 	b.click("a[href='/grades']", 1)
 	b.shows("#result", "gradebook.csv has the grades of 4 students")
 	b.reload()
+
+	b.chooses("format", "csv")
+	b.shows("#result", "class.csv has the grades of 1 student.")
+	b.shows("#result", "no result in any exercise: Jan Novák (0042), Jan Novák (0043), Łukasz Weiß")
 
 	b.chooses("format", "moodle")
 	b.chooses("assignment", "week-1")
@@ -214,6 +234,11 @@ func downloadsGrades(t *testing.T, w week) {
 	b.shows("#result", "no student of this class has one")
 	b.open(w.link.Server+"/grades/file?format=moodle", textOf("h1"), "Download grades")
 	b.shows("#result", "class roster --import")
+
+	b.until(pageState, "live")
+	b.chooses("format", "gradebook")
+	b.shows("#result", "gradebook.csv has the grades of 4 students")
+	require.NotContains(t, b.value(textOf("#result")), "There is no file")
 }
 
 func survivesARestart(t *testing.T, w week) {
@@ -233,30 +258,6 @@ func survivesARestart(t *testing.T, w week) {
 
 	w.b.until(pageState, "live")
 	require.Equal(t, "3", w.b.value(points))
-}
-
-func undoesOneGrade(t *testing.T, w week) {
-	b, row := w.b, rowOf("the-other-door")
-	points, undo := textOf(row+"td:nth-child(3)"), row+"[data-key=undo]"
-	w.passes(zoe, "the-other-door", 0.25)
-	for _, grade := range []float64{0.5, 1, 1} { // the last request is a repetition
-		set := class.SetMark{Lab: sidecar, Exercise: "the-other-door", Points: grade, Reason: "oral exam"}
-		require.NoError(t, w.instructor().SetMark(t.Context(), zoe, set))
-	}
-	w.visit("/student/" + zoe)
-	b.until(points, "1 of 1")
-	sent := b.value(fmt.Sprintf(`document.querySelector(%q).dataset.send`, undo))
-
-	b.click(undo, 1)
-	b.until(points, "0.5 of 1") // the worst moment for the second click
-	b.click(undo, 2)
-	code, _ := w.try(w.browser(), w.tokens.Instructor, request{"DELETE", sent, ""})
-	require.Equal(t, http.StatusConflict, code)
-	b.reload()
-	require.Equal(t, "0.5 of 1", b.value(points))
-
-	b.click(undo, 1)
-	b.until(points, "0.25 of 1")
 }
 
 func helpsAStudent(t *testing.T, w week) {
@@ -286,9 +287,9 @@ func helpsAStudent(t *testing.T, w week) {
 	w.passes(lukasz, "the-other-door", 1)
 	w.passes(zoe, "the-other-door", 1)
 	b.shows(rowOf("the-other-door"), "Passed") // an update does not disturb the typing
-	b.click(row+"[data-key=comment] button", 1)
-	b.click(row+"[data-key=comment] button", 2)
-	b.shows(row, "Your comment: see <line> 12")
+	b.click(row+"form > button", 1)
+	b.click(row+"form > button", 2)
+	b.shows(row, "Comment: see <line> 12")
 	b.reload()
 	b.fits("student")
 
@@ -299,10 +300,10 @@ func helpsAStudent(t *testing.T, w week) {
 	b.fits("source")
 	b.types("[name=comment]", "add always")
 	b.press("Enter", "Enter", 13)
-	b.shows("#outcome", "Saved")
+	b.shows(".reply[data-send] .outcome", "Saved the comment.")
 
 	w.visit("/student/" + zoe)
-	b.shows(row, "Your comment: add always")
+	b.shows(row, "Comment: add always")
 	b.types(row+"[name=points]", "1.5")
 	b.types(row+"[name=reason]", "explained in the office hour")
 	b.press("Enter", "Enter", 13)
@@ -347,6 +348,13 @@ func findsNames(t *testing.T, w week) {
 	}
 	w.b.reload()
 	require.Equal(t, []string{"Weiß, Łukasz"}, w.b.names())
+}
+
+func tellsNamesakesApart(_ *testing.T, w week) {
+	for id, number := range map[string]string{firstJan: "0042", otherJan: "0043"} {
+		w.b.open(w.personalLink(id).String("/join"), `Boolean(document.querySelector("#join"))`, "true")
+		w.b.shows("#steps", "This link is for Jan Novák ("+number+").")
+	}
 }
 
 func logsOutAndIn(t *testing.T, w week) {

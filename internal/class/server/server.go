@@ -69,7 +69,7 @@ var (
 const (
 	maxConnections  = 4096
 	maxHeaderSize   = 16 << 10
-	maxLivePages    = 64 // open pages with live updates
+	maxWatchers     = 64 // open streams of events
 	answerTimeout   = 30 * time.Second
 	shutdownTimeout = 10 * time.Second
 	maxSubmissions  = 5_000 // per student
@@ -122,7 +122,7 @@ func New(s *store.Store, options Options) *Server {
 		address:  newBuckets(or(options.Address, defaultAddress), options.Now),
 		student:  newBuckets(or(options.Student, defaultStudent), options.Now),
 		failure:  newBuckets(or(options.Failure, defaultFailure), options.Now),
-		watchers: make(chan struct{}, maxLivePages),
+		watchers: make(chan struct{}, maxWatchers),
 		secure:   options.Certificate != nil || strings.HasPrefix(options.url(), "https://"),
 	}
 	out.audit = &audit{out: options.Audit, now: options.Now, broken: func(err error) {
@@ -138,7 +138,7 @@ func New(s *store.Store, options Options) *Server {
 
 // Run serves requests on a listener until ctx ends. Then it waits for running requests and closes the listener.
 func (s *Server) Run(ctx context.Context, listener net.Listener) error {
-	// This context ends requests on shutdown. Otherwise pages with live updates would delay it.
+	// This context ends requests on shutdown. Otherwise streams of events would delay it.
 	base, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
 	following, unfollow := context.WithCancel(ctx)

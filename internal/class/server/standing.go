@@ -1,10 +1,8 @@
 package server
 
 import (
-	"context"
 	"fmt"
 	"net/http"
-	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/class"
@@ -93,48 +91,4 @@ func (s *Server) markAll(w http.ResponseWriter, r *http.Request) {
 	e.Detail = fmt.Sprintf("%s/%s to %g of %d points for everybody: %s", m.Lab, m.Exercise, m.Points, m.Worth, m.Reason)
 	s.audit.add(e)
 	w.WriteHeader(http.StatusNoContent)
-}
-
-// undoMarkAll takes back the last mark for all students in an exercise.
-func (s *Server) undoMarkAll(w http.ResponseWriter, r *http.Request) {
-	e := Entry{Action: "undo-mark", Actor: instructor, Address: address(r), Outcome: done}
-	m := class.SetMark{Lab: r.PathValue("lab"), Exercise: r.PathValue("exercise")}
-
-	last := -1
-	err := s.store.ChangeStandingMarks(r.Context(), func(history []standing.Mark) ([]standing.Mark, error) {
-		if last = standing.Applying(history, class.Student{}, m); last < 0 {
-			return history, nil
-		}
-		return slices.Delete(history, last, last+1), nil
-	})
-
-	switch {
-	case err != nil:
-		s.notCorrected(w, r, e, err)
-	case last < 0:
-		const text = "%.64s/%.64s has no grade for all students, so there is nothing to undo"
-		s.notCorrected(w, r, e, refusef(text, m.Lab, m.Exercise))
-	default:
-		e.Detail = m.Lab + "/" + m.Exercise + " for everybody"
-		s.audit.add(e)
-		w.WriteHeader(http.StatusNoContent)
-	}
-}
-
-// except takes back the mark for all students for one of them, and reports whether such a mark applied. own is as for
-// standing.Applying, and named as for undoMark.
-func (s *Server) except(ctx context.Context, who class.Student, own class.SetMark, named string,
-) (applied bool, err error) {
-	err = s.store.ChangeStandingMarks(ctx, func(history []standing.Mark) ([]standing.Mark, error) {
-		i := standing.Applying(history, who, own)
-		applied = i >= 0
-		if applied && named != "" && history[i].ID() != named {
-			return nil, errOutdated
-		}
-		if applied {
-			history[i].Except = append(history[i].Except, who.ID)
-		}
-		return history, nil
-	})
-	return applied, err
 }

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
@@ -36,6 +37,21 @@ func (s *Store) ChangeMarks(ctx context.Context, id string,
 // ChangeStandingMarks changes the history of the marks for all students. It may call change several times.
 func (s *Store) ChangeStandingMarks(ctx context.Context, change func([]standing.Mark) ([]standing.Mark, error)) error {
 	return changeHistory(ctx, s, s.key("standing", "marks"), s.key("class"), change)
+}
+
+// Undo records the last time that a mark in an exercise was taken back.
+type Undo struct {
+	Mark class.SetMark `json:"mark"`
+	Time time.Time     `json:"time"`
+}
+
+// ChangeUndos changes the records of a student's undos, or of those for all students if id is "". No grade depends on
+// them. It may call change several times.
+func (s *Store) ChangeUndos(ctx context.Context, id string, change func([]Undo) ([]Undo, error)) error {
+	if id == "" {
+		return changeHistory(ctx, s, s.key("undos"), s.key("class"), change)
+	}
+	return changeHistory(ctx, s, s.key("undos", id), s.key("student", id), change)
 }
 
 // correctTimes gives a stored record the times of a later import. stored is its value in etcd.

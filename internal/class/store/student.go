@@ -126,6 +126,7 @@ func (s *Store) Remove(ctx context.Context, id string) error {
 	for _, who := range records {
 		operations = append(operations,
 			clientv3.OpDelete(s.key("student", who.ID)),
+			clientv3.OpDelete(s.key("undos", who.ID)),
 			clientv3.OpDelete(s.key("submission", who.ID)+"/", clientv3.WithPrefix()),
 			clientv3.OpDelete(s.key("evidence", who.ID)+"/", clientv3.WithPrefix()))
 		for _, name := range names.of[who.ID] {

@@ -77,8 +77,12 @@ func (c *drawnClass) step() {
 	id = c.one(first, second, "eject")
 	at := [2]string{who, id}
 	if history := c.set[at]; len(history) > 0 && c.random.IntN(2) == 0 {
-		c.set[at] = history[:len(history)-1]
-		c.ok("mark", who, lab+"/"+id, "--undo")
+		last := history[len(history)-1]
+		for len(history) > 0 && history[len(history)-1] == last {
+			history = history[:len(history)-1]
+		}
+		c.set[at] = history
+		c.ok("mark", who, lab+"/"+id, fmt.Sprint(last), "--undo")
 		return
 	}
 	points := float64(c.random.IntN(5)) / 4

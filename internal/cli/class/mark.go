@@ -28,6 +28,8 @@ type classMarkOptions struct {
 	// mark has the points and the reason for all of the exercises.
 	mark      class.SetMark
 	exercises []string
+	// undone is the points of the grade to undo, or nil if the command does not name them.
+	undone *float64
 }
 
 func newMarkCommand(con *console.Console) *cobra.Command {
@@ -42,7 +44,9 @@ answers. The student sees the reason, and it is in the export and the audit log.
 
 --all sets them for every student, including those who enrol later.
 --undo restores the points that you set before, or else the calculated ones.
-With --all, it leaves the grades that you set for single students alone.
+It keeps comments, and changes nothing if you repeat it. To undo a restored
+grade too, name its POINTS. With --all, it leaves the grades that you set for
+single students alone.
 
 --comment changes no points. It replaces your earlier comment, and an empty one
 removes that. Students read reasons and comments in "ddsctl class status", and
@@ -90,25 +94,26 @@ func (o *classMarkOptions) parse(args []string) (err error) {
 		return err
 	}
 	switch {
-	case o.undo && len(points) > 0:
-		return exit.Usagef("--undo takes no points")
 	case o.mark.Comment != nil && o.undo:
 		return exit.Usagef("--undo is for points; to remove a comment, use --comment ''")
 	case o.mark.Comment != nil && (len(points) > 0 || o.mark.Reason != ""):
 		return exit.Usagef("--comment changes no points; to set points with an explanation, use only --reason")
-	case o.undo || o.mark.Comment != nil:
+	case o.mark.Comment != nil, o.undo && len(points) == 0:
 		return nil
 	case len(points) == 0 && o.mark.Reason != "":
 		return exit.Usagef("the points are missing: write them after %s, or use --comment instead of --reason",
 			args[len(args)-1])
 	case len(points) == 0:
 		return exit.Usagef("the points are missing: write them after %s", args[len(args)-1])
-	case strings.TrimSpace(o.mark.Reason) == "":
+	case !o.undo && strings.TrimSpace(o.mark.Reason) == "":
 		return exit.Usagef("a grade needs --reason, for example --reason 'the laptop broke'")
 	}
 	o.mark.Points, err = strconv.ParseFloat(points[0], 64)
 	if err != nil || math.IsNaN(o.mark.Points) || math.IsInf(o.mark.Points, 0) {
 		return exit.Usagef("%q is not a number of points: write it like 2 or 0.5", points[0])
+	}
+	if o.undo {
+		o.undone = new(o.mark.Points)
 	}
 	return nil
 }
@@ -120,37 +125,30 @@ func classMark(ctx context.Context, con *console.Console, c *client.Client, befo
 	if err != nil {
 		return err
 	}
+
+	var refused []error
 	for _, name := range o.exercises {
 		o.mark.Lab, o.mark.Exercise, _ = strings.Cut(name, "/")
-		if o.mark.Comment != nil {
-			if err := comment(ctx, con, c, rows, o.mark); err != nil {
-				return err
-			}
-			continue
+		switch {
+		case o.mark.Comment != nil:
+			err = o.comment(ctx, con, c, rows)
+		case o.undo && o.all:
+			refused = append(refused, o.undoForAll(ctx, con, c))
+		case o.undo:
+			refused = append(refused, o.undoFor(ctx, con, c, rows))
+		default:
+			err = o.store(ctx, con, c, rows)
 		}
-
-		switch err := o.store(ctx, c, rows); {
-		case errors.Is(err, errNoMarkForAll):
-			con.Say("%s has no grade for all students, so there is nothing to undo; "+
-				"to undo the grades of single students, name them instead of --all", name)
-			continue
-		case err != nil:
-			return err
-		}
-		if len(rows) != 1 {
-			continue
-		}
-		m, err := markOf(ctx, c, rows[0], o.mark.Lab, o.mark.Exercise)
 		if err != nil {
 			return err
 		}
-		sayMark(con, m)
 	}
-	return nil
+	return errors.Join(refused...)
 }
 
-// comment stores a comment on the work of some students in one exercise.
-func comment(ctx context.Context, con *console.Console, c *client.Client, rows []board.Row, set class.SetMark) error {
+// comment stores a comment on one exercise. With --all, it skips the students who have not started the exercise.
+func (o classMarkOptions) comment(ctx context.Context, con *console.Console, c *client.Client, rows []board.Row) error {
+	set := o.mark
 	name := set.Lab + "/" + set.Exercise
 	var commented, without []string
 	for _, row := range rows {
@@ -158,7 +156,7 @@ func comment(ctx context.Context, con *console.Console, c *client.Client, rows [
 		if err != nil {
 			return err
 		}
-		if m.Worth == 0 {
+		if o.all && m.Worth == 0 {
 			without = append(without, row.Label())
 			continue
 		}
@@ -166,12 +164,15 @@ func comment(ctx context.Context, con *console.Console, c *client.Client, rows [
 			return err
 		}
 		commented = append(commented, row.Label())
+		if m.Comment != "" && m.Comment != *set.Comment {
+			con.Say("%s: the earlier comment for %s was: %s", name, row.Label(), m.Comment)
+		}
 	}
 
 	switch who := strings.Join(commented, ", "); {
 	case who == "":
 		return hint.Wrap(fmt.Errorf("there is no work in %s to comment on", name),
-			"`ddsctl class export -o csv` lists the exercises that each student has tried")
+			"to comment although there is none, name the students instead of --all")
 	case *set.Comment == "":
 		con.Say("%s: removed the comment for %s", name, who)
 	default:
@@ -183,38 +184,78 @@ func comment(ctx context.Context, con *console.Console, c *client.Client, rows [
 	return nil
 }
 
-// store sets the mark of one exercise for some students, or takes it back.
-func (o classMarkOptions) store(ctx context.Context, c *client.Client, rows []board.Row) error {
+// store sets the mark of one exercise for some students.
+func (o classMarkOptions) store(ctx context.Context, con *console.Console, c *client.Client, rows []board.Row) error {
 	if o.all {
-		return o.storeForAll(ctx, c)
+		if err := c.SetMarkForAll(ctx, o.mark); err != nil {
+			return err
+		}
+		return o.sayResult(ctx, con, c, rows)
 	}
 
 	for _, row := range rows {
-		var err error
-		if o.undo {
-			err = c.UndoMark(ctx, row.ID, o.mark.Lab, o.mark.Exercise)
-		} else {
-			err = c.SetMark(ctx, row.ID, o.mark)
-		}
-		if err != nil {
+		if err := c.SetMark(ctx, row.ID, o.mark); err != nil {
 			return err
 		}
 	}
-	return nil
+	return o.sayResult(ctx, con, c, rows)
 }
 
-var errNoMarkForAll = errors.New("no grade for all students")
-
-// storeForAll sets the mark for all students, or takes it back.
-func (o classMarkOptions) storeForAll(ctx context.Context, c *client.Client) error {
-	if !o.undo {
-		return c.SetMarkForAll(ctx, o.mark)
+// undoFor takes back the marks of some students in one exercise. It continues after a refusal, so that repeating an
+// interrupted command completes it.
+func (o classMarkOptions) undoFor(ctx context.Context, con *console.Console, c *client.Client, rows []board.Row) error {
+	var refused []error
+	for _, row := range rows {
+		undone, err := c.UndoMark(ctx, row.ID, o.mark.Lab, o.mark.Exercise, o.undone)
+		_, isRefusal := errors.AsType[*client.Refusal](err)
+		switch {
+		case isRefusal:
+			refused = append(refused, fmt.Errorf("%s: %w", row.Label(), err))
+		case err != nil:
+			return err
+		}
+		sayUndone(con, row.Label(), undone)
 	}
 
-	err := c.UndoMarkForAll(ctx, o.mark.Lab, o.mark.Exercise)
+	if len(refused) > 0 {
+		return errors.Join(refused...)
+	}
+	return o.sayResult(ctx, con, c, rows)
+}
+
+// undoForAll takes back the mark for all students in one exercise.
+func (o classMarkOptions) undoForAll(ctx context.Context, con *console.Console, c *client.Client) error {
+	undone, err := c.UndoMarkForAll(ctx, o.mark.Lab, o.mark.Exercise, o.undone)
 	refusal, isRefusal := errors.AsType[*client.Refusal](err)
 	if isRefusal && refusal.Status == http.StatusUnprocessableEntity {
-		return errNoMarkForAll
+		con.Say("%s; to undo the grades of single students, name them instead of --all", refusal.Text)
+		return nil
+	}
+
+	sayUndone(con, "all students", undone)
+	return err
+}
+
+func sayUndone(con *console.Console, who string, undone class.Undone) {
+	for _, m := range undone.Marks {
+		con.Say("%s: undid the grade %s in %s/%s", who, m, m.Lab, m.Exercise)
+	}
+	if undone.Restored != nil {
+		con.Say("%s: the earlier grade %s applies again", who, undone.Restored)
+	}
+}
+
+// sayResult prints the mark in the exercise if the command is about one student.
+func (o classMarkOptions) sayResult(ctx context.Context, con *console.Console, c *client.Client,
+	rows []board.Row,
+) error {
+	if len(rows) != 1 {
+		return nil
+	}
+
+	m, err := markOf(ctx, c, rows[0], o.mark.Lab, o.mark.Exercise)
+	if err == nil {
+		sayMark(con, m)
 	}
 	return err
 }
@@ -233,7 +274,7 @@ func sayMark(con *console.Console, m board.Mark) {
 	name := m.Name + ": " + m.Lab + "/" + m.Exercise
 	points := console.Points(m.Points)
 	switch {
-	case m.Worth == 0:
+	case m.Worth == 0 || m.Untried:
 		con.Say("%s has no grade, because nothing was submitted", name)
 	case m.Excused:
 		con.Say("%s has %s of %d points, which do not count: the student is excused", name, points, m.Worth)

@@ -1,9 +1,12 @@
-// Keeps a page up to date: the server sends an event for each change, and the page then loads itself again and takes
-// over what differs. If a proxy holds the events back, the page asks regularly instead.
+// Keeps a page up to date: it asks the server for a newer version, and takes over what differs. It holds no connection
+// open, because over HTTP/1.1 all tabs of a browser share six connections to a server.
 
-const askEvery = 5000; // ms
-const silence = 40000; // the server sends an event at least every 15 seconds
+const askEvery = { visible: 1000, hidden: 30000 }; // ms
+const timeout = 30000;
 const patience = 3000; // a connection that returns within this time is not called lost
+
+// logins tells the other tabs that a login may have ended.
+export const logins = new BroadcastChannel("logins");
 
 const board = () => document.getElementById("board");
 
@@ -49,8 +52,8 @@ export function localTimes() {
 const own = ["hidden", "open", "title"];
 
 // update makes an element equal to a fresh one. It keeps the elements that are in both, so that scrolling, typing and the
-// focus are not disturbed. Elements are recognized by
-// data-key, their ID or their heading.
+// focus are not disturbed. Elements are recognized by data-key, their ID or their heading.
+// An element with data-own has only what this page has put there.
 function update(old, fresh) {
   if (old.nodeName !== fresh.nodeName) {
     old.replaceWith(fresh);
@@ -60,6 +63,7 @@ function update(old, fresh) {
     if (old.data !== fresh.data) old.data = fresh.data;
     return;
   }
+  if ("own" in old.dataset) return;
   for (const name of old.getAttributeNames()) {
     if (!fresh.hasAttribute(name) && !own.includes(name)) old.removeAttribute(name);
   }
@@ -82,72 +86,77 @@ function update(old, fresh) {
   });
 }
 
+// takeOver shows a fresh copy of the page. The element with the focus keeps its place in the window.
+function takeOver(page) {
+  const focus = document.activeElement;
+  const { top } = focus.getBoundingClientRect();
+  for (const part of page.querySelectorAll("[data-follows]")) update(document.getElementById(part.id), part);
+  update(board(), document.adoptNode(page.getElementById("board")));
+  localTimes();
+  document.dispatchEvent(new Event("updated"));
+  if (focus === document.body || !focus.isConnected) return;
+  if (focus !== document.activeElement) focus.focus({ preventScroll: true });
+  if (top >= 0 && top < innerHeight) scrollBy(0, focus.getBoundingClientRect().top - top);
+}
+
+// lock removes the class's data from the page, and goes to the login page unless a listener has something to keep.
+function lock() {
+  for (const part of document.querySelectorAll("#board, [data-follows]")) part.replaceChildren();
+  board().dataset.version = "";
+  show(false, "logged out");
+  if (document.dispatchEvent(new Event("loggedout", { cancelable: true }))) location.reload();
+}
+
 let shown = location.search; // the query that the board was loaded with
 let loading = false;
-let again = false;
-let retry;
+let again = false; // the response that is on its way may be outdated
+let next;
 let failing = 0; // when the server was first out of reach
+
+async function ask() {
+  const wanted = location.search;
+  const query = new URLSearchParams(wanted);
+  if (wanted === shown) query.set("since", board().dataset.version);
+  const answer = await fetch(location.pathname + "?" + query, { cache: "no-store", signal: AbortSignal.timeout(timeout) });
+  if (answer.status === 204) return showCurrent();
+
+  const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+  if (again) return;
+  if (page.querySelector("#login, #enter")) return lock();
+  if (!page.getElementById("board")) throw new Error(answer.statusText);
+  takeOver(page);
+  shown = wanted;
+  showCurrent();
+}
 
 // load shows the current version.
 export async function load() {
   again = loading;
   if (loading) return;
   loading = true;
+  clearTimeout(next);
   try {
-    const wanted = location.search;
-    const query = new URLSearchParams(wanted);
-    if (wanted === shown) query.set("since", board().dataset.version);
-    const answer = await fetch(location.pathname + "?" + query, { cache: "no-store" });
-    if (answer.status >= 500 || answer.status === 429) throw new Error(answer.statusText);
-    if (answer.status !== 204) {
-      const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-      const fresh = page.getElementById("board");
-      if (!fresh) {
-        location.reload(); // the login page
-        return;
-      }
-      const focus = document.activeElement;
-      for (const part of page.querySelectorAll("[data-follows]")) update(document.getElementById(part.id), part);
-      update(board(), document.adoptNode(fresh));
-      localTimes();
-      shown = wanted;
-      if (focus !== document.activeElement && focus.isConnected) focus.focus({ preventScroll: true });
-    }
+    await ask();
     failing = 0;
-    showCurrent();
   } catch {
     failing ||= Date.now();
     show(false, Date.now() - failing < patience ? "connecting" : "connection lost, trying again");
-    clearTimeout(retry);
-    retry = setTimeout(load, 1000);
-  } finally {
-    loading = false;
-    if (again) load();
   }
+  loading = false;
+  next = setTimeout(load, again ? 0 : askEvery[document.visibilityState]);
+}
+
+// loadAll is like load, but also replaces what a page with the current version shows.
+export function loadAll() {
+  shown = null;
+  load();
 }
 
 export function startLive() {
-  let heard = 0; // when the last event arrived
-  let source = null;
-  const listen = () => {
-    source = new EventSource(board().dataset.live || "/live");
-    for (const kind of ["board", "still"]) {
-      source.addEventListener(kind, (event) => {
-        heard = Date.now();
-        if (event.data !== board().dataset.version) load();
-        else if (!failing) showCurrent();
-      });
-    }
-    source.addEventListener("error", () => {
-      heard = 0;
-      load(); // it finds out whether the page is still current
-    });
-  };
-  listen();
-  setInterval(() => {
-    if (Date.now() - heard < silence) return;
-    if (source.readyState === EventSource.CLOSED) listen();
-    load();
-  }, askEvery);
+  const { path } = board().dataset;
+  if (path) history.replaceState(null, "", path + location.search);
+  document.addEventListener("visibilitychange", () => document.hidden || load());
+  logins.addEventListener("message", load);
   setInterval(localTimes, 20000);
+  load();
 }

@@ -1,7 +1,8 @@
-// The script of all pages. They also work without it, but then they do not update themselves.
+// The script of all pages. They can be read without it, but then they neither update themselves nor save anything.
+import { startActions } from "./actions.js";
+import { startFeedback } from "./feedback.js";
 import { startJoin } from "./join.js";
-import { localTimes, startLive } from "./live.js";
-import { startSending } from "./send.js";
+import { localTimes, logins, startLive } from "./live.js";
 import { startTable } from "./table.js";
 
 // takeToken returns the token that a link carries after the #, and removes it from the address bar, which others may
@@ -24,14 +25,16 @@ function enter(form, token) {
 const token = takeToken();
 const form = document.querySelector("#login, #enter");
 if (form) enter(form, token);
+if (form && !token) logins.postMessage("ended");
 const steps = document.getElementById("steps");
 if (!steps) history.replaceState(null, "", location.href);
 else if (history.state?.hash) startJoin(steps, location.origin + location.pathname + history.state.hash);
 // Another link that is opened in the same tab differs only after the #, so the browser does not load the page again.
 addEventListener("hashchange", () => (steps || location.hash.includes("token=")) && location.reload());
 localTimes();
-startSending();
 if (document.getElementById("board")) {
+  startActions();
+  startFeedback();
   startTable();
   startLive();
 }

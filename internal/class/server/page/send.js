@@ -1,53 +1,26 @@
-// The buttons and forms that change a grade or a comment.
-import { load } from "./live.js";
+// What the buttons and the forms that change a grade have in common.
 
-let timer;
+const timeout = 40000; // ms; the server gives up earlier
 
-// tell shows the outcome of a request. An error stays until the next request.
-function tell(text, failed) {
-  const outcome = document.getElementById("outcome");
-  clearTimeout(timer);
-  outcome.textContent = text;
-  outcome.className = failed ? "warning" : "";
-  outcome.hidden = false;
-  if (!failed) timer = setTimeout(() => (outcome.hidden = true), 3000);
-}
-
-const waiting = new WeakSet(); // buttons and forms whose request has no response yet
-
-// send sends the request that an element stands for. The page then shows the result, as it shows all changes.
-async function send(element, request) {
-  if (waiting.has(element)) return;
-  waiting.add(element);
+// send sends a request. It returns { result } if the server has carried it out, { refusal } with the reason if it has
+// not, and {} if that is not known.
+export async function send(address, method, body) {
   try {
-    const answer = await fetch(element.dataset.send, request);
-    if (answer.ok) tell("Saved.");
-    else tell("Not saved: " + (await answer.json()).error + ".", true);
+    const answer = await fetch(address, { method, body: JSON.stringify(body), signal: AbortSignal.timeout(timeout) });
+    if (answer.ok) return { result: answer.status === 204 ? {} : await answer.json() };
+    if (answer.status === 401) return { refusal: "your login had ended" };
+    if (answer.status >= 500) return {};
+    return { refusal: (await answer.json().catch(() => ({}))).error ?? "the server returned " + answer.status };
   } catch {
-    tell("The class server has not responded. Try again.", true);
+    return {};
   }
-  waiting.delete(element);
-  if (document.getElementById("board")) load();
 }
 
-function click(event) {
-  const button = event.target.closest("button[data-send]");
-  // Between the two clicks of a double click, the button may have come to stand for the next change.
-  if (button && event.detail <= 1) send(button, { method: button.dataset.method });
+// element returns a new element with a text.
+export function element(name, text) {
+  return Object.assign(document.createElement(name), { textContent: text });
 }
 
-function submit(event) {
-  const form = event.target;
-  if (!form.dataset.send) return;
-  event.preventDefault();
-  const mark = {};
-  for (const field of form.querySelectorAll("input")) {
-    mark[field.name] = field.type === "number" ? field.valueAsNumber : field.value.trim();
-  }
-  send(form, { method: "PUT", body: JSON.stringify(mark) });
-}
-
-export function startSending() {
-  document.addEventListener("click", click);
-  document.addEventListener("submit", submit);
+export function button(text, onclick) {
+  return Object.assign(element("button", text), { type: "button", className: "button", onclick });
 }

@@ -1,6 +1,7 @@
-// The table of students: its headings sort it, and the search field selects among them. The server does both, because
-// the page has only a part of a large class. It also describes the download that the form for grades selects.
-import { load } from "./live.js";
+// The table of students: its headings sort it, and the search field and the menu of groups select among them. The server
+// does both, because the page has only a part of a large class.
+// It also describes the download that the form for grades selects.
+import { load, loadAll } from "./live.js";
 
 // ask shows the first page for other parameters.
 function ask(parameters) {
@@ -33,6 +34,8 @@ function describeDownload(event) {
 
 export function startTable() {
   document.addEventListener("change", describeDownload);
+  document.addEventListener("change", (event) => event.target.id === "group" && ask({ group: event.target.value }));
+  document.addEventListener("submit", (event) => event.target.id === "export" && loadAll()); // an earlier error is over
   document.addEventListener("click", choose);
   document.addEventListener("click", (event) => closeMenus(event.target));
   document.addEventListener("keydown", (event) => event.key === "Escape" && closeMenus(null));
