@@ -161,7 +161,7 @@ func restoreProgress(ctx context.Context, con *console.Console, m client.Member)
 	defer c.Close()
 	store, restored := progress.New("", nil), 0
 	cost := hintCosts(ctx)
-	for _, mark := range marks {
+	for _, mark := range board.Started(marks) {
 		if !class.ID(mark.Lab) || !class.ID(mark.Exercise) {
 			continue
 		}
