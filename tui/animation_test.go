@@ -43,10 +43,10 @@ func animationScreens(t *testing.T) []string {
 
 func TestTheAnimationShowsAShardThatDiesAndIsEjected(t *testing.T) {
 	screens := animationScreens(t)
-	assert.Regexp(t, `● 5 up +\d+/s +errors 0 %`, screens[0])
+	assert.Regexp(t, `All \d+ requests/s succeed`, screens[0])
 	assert.NotEqual(t, screens[0], screens[3], "the traffic moves")
 
-	failing := regexp.MustCompile(`(?s)errors [1-9]\d %.*✗ redis-1.*a fixed ring +▇+ \d+ +\S+ left`)
+	failing := regexp.MustCompile(`(?s)[1-9]\d % of requests fail.*✗ redis-1.*a fixed ring +▇+ \d+ +\S+ left`)
 	assert.True(t, slices.ContainsFunc(screens, failing.MatchString))
 	const cured = `(?s)\[eject\].*✗ redis-1.*empty reads.*▇ \d{3} of 1,\d{3} +0 % +the control` +
 		`.* \d\d? of 1,\d{3} +▇+ \d\d % +a trade-off.*\+ auto_eject_hosts: true`
@@ -81,9 +81,10 @@ func TestTheAnimationShowsNoErrorsOfARestartAsThoseOfTheFix(t *testing.T) {
 
 	for _, screen := range screens[fixed:] {
 		header, _, _ := strings.Cut(screen, "\n")
-		require.Regexp(t, `errors <?\d(\.\d+)? %`, header)
+		require.Regexp(t, ` <?\d(\.\d+)? % of requests fail| succeed`, header)
 	}
 	assert.NotContains(t, strings.Join(screens, ""), "no answer")
+	assert.NotContains(t, strings.Join(screens, ""), "no response")
 }
 
 func TestTheAnimationDoesNotAnswerTheFirstQuestion(t *testing.T) {

@@ -21,7 +21,7 @@ func TestTheFirstPageSaysWhatWasMeasured(t *testing.T) {
 	}
 
 	for want, change := range map[string]func(*Model, *telemetry.Snapshot){
-		`● 5 up`: func(_ *Model, s *telemetry.Snapshot) {
+		`\A sharded-redis  All \d+ requests/s succeed, p99 `: func(_ *Model, s *telemetry.Snapshot) {
 			s.Nodes = append(s.Nodes, telemetry.Node{Name: "setup", Health: telemetry.HealthCompleted})
 		},
 		`redis-1 down, restore it: ddsctl lab apply`: func(_ *Model, s *telemetry.Snapshot) {
@@ -36,17 +36,17 @@ func TestTheFirstPageSaysWhatWasMeasured(t *testing.T) {
 			s.Traffic = nil
 			s.Sources = absent("cgroup")
 		},
-		`errors 60 % \(42 % unsent\)`: func(_ *Model, s *telemetry.Snapshot) {
+		`60 % of requests fail.* \(42 % unsent\)`: func(_ *Model, s *telemetry.Snapshot) {
 			s.Traffic[0].Steady = &telemetry.Steady{Asked: 100, Achieved: 100, Succeeded: 40,
 				Errors: map[string]float64{"no_connection": 42, "timeout": 18}}
 		},
-		`errors 0 % \(client at limit\)`: func(_ *Model, s *telemetry.Snapshot) {
+		`Requests are held up \(client at limit\)`: func(_ *Model, s *telemetry.Snapshot) {
 			s.Traffic[0].Steady = &telemetry.Steady{Asked: 100, Achieved: 100, Succeeded: 100, Queued: 80}
 		},
-		`(?s)no answer for visitors.*traffic visitors.*page 2: `: func(_ *Model, s *telemetry.Snapshot) {
+		`(?s)visitors get no response.*traffic visitors.*page 2: `: func(_ *Model, s *telemetry.Snapshot) {
 			s.Traffic = append(s.Traffic, telemetry.Traffic{Workload: "visitors", Asked: 50, InFlight: 90})
 		},
-		`p99 ≤2s  last \d+s `: func(_ *Model, s *telemetry.Snapshot) {
+		`p99 up to 2s \(last \d+s\) `: func(_ *Model, s *telemetry.Snapshot) {
 			rare := &telemetry.Steady{Period: s.Traffic[0].Steady.Period, Latency: telemetry.Latency{P99: 2}}
 			s.Traffic = append(s.Traffic, telemetry.Traffic{Workload: "rare", Steady: rare})
 		},
@@ -73,7 +73,7 @@ func TestANarrowHeaderKeepsTheErrorsOfALabWithALongName(t *testing.T) {
 	s.Traffic[0].Steady = &telemetry.Steady{Asked: 100, Achieved: 100, Succeeded: 40}
 	m.take(s)
 
-	assert.Regexp(t, `\A my-own-ten-percent-experiment .* errors 60 %`, m.plain())
+	assert.Regexp(t, `\A my-own-ten-percent-experiment  60 % of requests fail`, m.plain())
 }
 
 // twoWorkloads returns the Snapshot number n of a lab. For the first 20 seconds, half of the requests of app fail, and
@@ -126,7 +126,7 @@ func TestAllFiguresOfAFrameCoverThePeriodThatItPrints(t *testing.T) {
 			frame := m.plain()
 			periods := regexp.MustCompile(`last \d+s`).FindAllString(frame, -1)
 			assert.Equal(t, []string{"last 4s"}, slices.Compact(periods), frame)
-			assert.Regexp(t, `\A.* 40/s  errors 0 %`, frame)
+			assert.Regexp(t, `\A.*All (40 requests/s|requests) succeed`, frame)
 			if keys != "2" { // its chart has the past
 				assert.Contains(t, frame, "600ms")
 			}

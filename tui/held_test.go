@@ -76,7 +76,7 @@ func TestALessonHoldsItsMomentUntilTheLearnerGoesOn(t *testing.T) {
 	assert.Regexp(t, held, m.plain())
 
 	press(m, "space")
-	assert.Regexp(t, `(?s)errors.*live.*space: the result`, m.plain())
+	assert.Regexp(t, `(?s)succeed.*live.*space: the result`, m.plain())
 	assert.NotRegexp(t, `One shard|▶redis`, m.plain())
 	press(m, "space")
 	assert.Regexp(t, held, m.plain())
@@ -136,5 +136,5 @@ func TestAMomentAfterARecoveryNamesTheHealedFault(t *testing.T) {
 	assert.NotContains(t, m.plain(), "╭ twemproxy")
 
 	press(m, "esc")
-	assert.Regexp(t, `(?s)errors.*live.*╭ twemproxy`, m.plain(), "one key leads to the whole dashboard")
+	assert.Regexp(t, `(?s)succeed.*live.*╭ twemproxy`, m.plain(), "one key leads to the whole dashboard")
 }

@@ -206,7 +206,7 @@ var (
 	labelBefore  = regexp.MustCompile(`(\pL+:? |[\pL#×●○◐▲✗↯■←/-] ?)$`)
 	unitAfter    = regexp.MustCompile(`^ ?[\pL/×]+`)
 	// percentLabels are the words that say what a percentage is of.
-	percentLabels = []string{"cpu", "errors", "fail", "fails", "hits", "rate", "of", "share", "✗"}
+	percentLabels = []string{"cpu", "errors", "fail", "fails", "hits", "rate", "of", "from", "share", "✗"}
 )
 
 // bareNumbers returns the numbers in a text that have neither a label nor a unit. A percent sign is not enough.

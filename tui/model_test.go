@@ -257,7 +257,7 @@ func TestAFrozenPictureStandsAndCatchesUp(t *testing.T) {
 	lab.Kill("redis-1")
 	m.take(lab.Next())
 	require.Equal(t, before, body(m))
-	require.Regexp(t, `● 5 .*●─+━  ‖ PAST`, m.plain(), "in the header, only the timeline shows the new fault")
+	require.Regexp(t, `\A sharded-redis  All .*●─+━  ‖ PAST`, m.plain(), "only the header's line shows the fault")
 	press(m, "space")
 	require.Contains(t, m.plain(), "✗ redis-1")
 }
@@ -292,8 +292,8 @@ func TestNewDataIsDrawnTogetherWithTheNextStepOfTheDots(t *testing.T) {
 	m.take(lab.Next())
 	require.Equal(t, before, m.View().Content)
 	m.Update(motionMsg{})
-	require.NotContains(t, ansi.Strip(before), "1 fault")
-	require.Contains(t, ansi.Strip(m.View().Content), "1 fault")
+	require.NotContains(t, ansi.Strip(before), "has been dead")
+	require.Contains(t, ansi.Strip(m.View().Content), "has been dead")
 }
 
 func TestAnUnchangedViewIsNotDrawnAgain(t *testing.T) {

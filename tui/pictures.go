@@ -46,8 +46,9 @@ func (m *Model) film() tea.Cmd {
 	o := Options{Theme: m.screen.Look.Options(), Commander: m.services.Queue.Commander}
 	o.Session = &Session{Project: live.Project, Lab: live.Lab, Guide: live.Guide,
 		Source: pastSource{all: past}, Replay: live.Replay}
+	o.Session.Outcome.Ignore = live.Outcome.Ignore
 	if !m.lab.ViewsWithheld() {
-		o.Session.Views = live.Views
+		o.Session.Views, o.Session.Outcome = live.Views, live.Outcome
 	}
 
 	ctx, width, height, arrange := m.services.Context, m.screen.Width, m.screen.Height, m.duplicate()

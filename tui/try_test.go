@@ -174,13 +174,13 @@ func TestALabIsBrokenAndFixedFromItsList(t *testing.T) {
 
 	press(f.m, "enter enter")
 	f.pass(8*time.Second, nil)
-	require.Regexp(t, `(?s)errors \d\d %.*● kill a shard`, f.m.plain())
+	require.Regexp(t, `(?s)\d\d % of requests fail.*● kill a shard`, f.m.plain())
 
 	charted := len(f.m.lab.Feed.History.Times)
 	press(f.m, "down enter")
 	require.GreaterOrEqual(t, len(f.m.lab.Feed.History.Times), charted)
 	f.pass(8*time.Second, nil)
-	require.Regexp(t, `(?s)shop \[eject\].*errors 0 %.*✗ redis-2.*requests by shard.*● eject dead shards`+
+	require.Regexp(t, `(?s)shop \[eject\][^%\n]*\n.*✗ redis-2.*requests by shard.*● eject dead shards`+
 		`.*proxy.yml \+ mode: eject.*injected it again.*u undo`, f.m.plain())
 
 	require.NotContains(t, f.m.plain(), "→", "without an experiment, nothing is credited to the switch")

@@ -103,7 +103,7 @@ func TestTheTopologyStaysInPlaceThroughALesson(t *testing.T) {
 func TestARecordingCarriesItsViews(t *testing.T) {
 	var file bytes.Buffer
 	lab, out := synth.New(synth.ShardedRedis(), 1, start), record.NewSnapshots(&file)
-	out.Describe(shardViews)
+	out.Describe(shardViews, format.Outcome{})
 	require.NoError(t, out.Write(lab.Next()))
 	require.NoError(t, out.Write(lab.Next()))
 	read, err := record.Read(&file)

@@ -70,7 +70,7 @@ func TestTheErrorsOfTheLastCheckAreNotShownBesideAPass(t *testing.T) {
 			_, _ = lesson.Ask(ctx, "Enter: run again")
 		})
 		require.Contains(t, m.plain(), "redis-1", name)
-		require.Equal(t, c.figures, strings.Contains(m.plain(), "errors "), name)
+		require.Equal(t, c.figures, strings.Contains(m.plain(), " succeed"), name)
 		require.Equal(t, c.figures, strings.Contains(m.plain(), "/s"), name)
 		require.Equal(t, !c.figures, strings.Contains(m.plain(), "no check is running"), name)
 	}

@@ -186,7 +186,7 @@ func TestDashSaysThatTheEngineIsLostAndFindsItAgain(t *testing.T) {
 	run("lab", "up", lab)
 	s := newDashScreen(t,
 		fmt.Sprintf("env LANG=C.UTF-8 TERM=xterm-256color %s %s dash lost-and-found; echo left with $?; exec sleep 600", strings.Join(environment, " "), program))
-	const flowing = `[1-9][0-9]*(\.[0-9])?/s of 50/s +errors 0 %`
+	const flowing = `All [1-9][0-9]*(\.[0-9])? requests/s succeed`
 	s.shows("traffic", flowing)
 	s.shows("that all is live", `● live`)
 

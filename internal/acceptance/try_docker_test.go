@@ -86,7 +86,8 @@ func playTryList(t *testing.T, slug string) {
 
 	s := newUser(t, "try").smallDashboard(t.TempDir(), folders[0], "--trust")
 	if slices.ContainsFunc(lab.Workloads(), func(w workload.Spec) bool { return !waits(w) }) {
-		s.shows("measured traffic", `(?m)\A.*(\d/s|errors|no answer|(backlog|lag|owners|updates) \d)`)
+		// The top line describes the requests, or has a figure of the lab's outcome.
+		s.shows("measured traffic", `\A.*(succeed|fail|no response| \d)`)
 	}
 	<-time.After(effectTime / 2)
 	lasts := func(e format.Try) bool { return e.Variant == "" && s.isOn(e) }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/runtime/fault"
-	"github.com/ddsctl/ddsctl/scenarios/exercise"
+	"github.com/ddsctl/ddsctl/scenarios/diagram"
 )
 
 // captions plays the recording of the item on display, and returns its different captions in their order.
@@ -48,7 +48,7 @@ func TestEveryKindOfFaultIsDescribedByItsEffect(t *testing.T) {
 	require.NotEmpty(t, fault.Kinds())
 	for _, kind := range fault.Kinds() {
 		for _, target := range []string{"a", "a->b", "a<->b"} {
-			assert.NotContains(t, exercise.NarrateFault(kind.Help().Name, target), "is active", kind.Help().Name)
+			assert.NotContains(t, diagram.NarrateFault(kind.Help().Name, target), "is active", kind.Help().Name)
 		}
 	}
 }

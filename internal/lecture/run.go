@@ -158,7 +158,7 @@ func (p *part) frame(ctx context.Context, step moment.Step, seen []telemetry.Sna
 	session := &tui.Session{Project: p.lab.Project.Name, Lab: p.lab.Slug, Replay: true}
 	session.Source = tui.Recording{Replay: record.Replay{Recorded: seen}, Steps: []moment.Played{{Step: step}}}
 	if p.lab.Format != nil {
-		session.Views = p.lab.Format.Views
+		session.Views, session.Outcome = p.lab.Format.Views, p.lab.Format.Outcome
 	}
 	subject := tui.Subject{View: step.View, Nodes: step.Nodes}
 	canvas, err := tui.StillLab(ctx, tui.Options{Session: session}, subject, slide.Width, lessonRows, len(seen))

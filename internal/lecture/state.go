@@ -7,7 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/scenarios/exercise"
+	"github.com/ddsctl/ddsctl/scenarios/diagram"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 )
 
@@ -31,7 +31,7 @@ func stateOf(seen []telemetry.Snapshot, begun time.Time) string {
 	last := seen[len(seen)-1]
 	var active []string
 	for _, f := range last.Faults {
-		active = append(active, exercise.NarrateFault(f.Kind, f.Target))
+		active = append(active, diagram.NarrateFault(f.Kind, f.Target))
 	}
 	starting := stillStarting(last, injected)
 	recent := seen[len(period.Until(seen, last.Time.Add(-recently))):]

@@ -28,7 +28,7 @@ type OutcomeFigure struct {
 	// running total has risen within the window.
 	Value string `json:"value" yaml:"value" jsonschema:"required,minLength=1" names:"series,strict"`
 	// Total is a second metric. With it, the figure is the value's share of this total.
-	Total string `json:"total,omitempty" yaml:"total,omitempty" names:"series,strict"`
+	Total string `json:"total,omitempty" yaml:"total,omitempty" names:"series"`
 	// Highest takes the highest value of any node or workload instead of the sum, as for a lag that all brokers report.
 	Highest bool `json:"highest,omitempty" yaml:"highest,omitempty"`
 	// Unit is the unit of the value: /s, s, B, B/s, % (for fractions), or a word such as orders.

@@ -15,10 +15,18 @@ func LinksUnmeasured(s telemetry.Snapshot) bool {
 	return WireLost(s) || Pending(s, "wire") || sourceState(s, "wire") == "degraded"
 }
 
-// TrafficUnmeasured reports whether the lab has a traffic client that has not reported yet, or does not respond.
+// TrafficUnmeasured reports whether the lab has a traffic client whose workloads are not known: it has not reported
+// yet, does not respond, or sends packets without having reported a workload.
 func TrafficUnmeasured(s telemetry.Snapshot) bool {
-	hasClient := slices.ContainsFunc(s.Nodes, func(n telemetry.Node) bool { return n.Kind == engine.HelperClient })
-	return hasClient && (Pending(s, "traffic") || sourceState(s, "traffic") == telemetry.SourceAbsent)
+	client := slices.IndexFunc(s.Nodes, func(n telemetry.Node) bool { return n.Kind == engine.HelperClient })
+	if client < 0 || len(s.Traffic) > 0 {
+		return false
+	}
+
+	sends := slices.ContainsFunc(s.Links, func(l telemetry.Link) bool {
+		return l.From == s.Nodes[client].Name && l.Forward.PacketsPerSecond >= 1
+	})
+	return sends || Pending(s, "traffic") || sourceState(s, "traffic") == telemetry.SourceAbsent
 }
 
 // Pending reports whether a source of a running lab has neither answered nor failed yet.

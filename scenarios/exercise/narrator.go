@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/diagram"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/timing"
@@ -259,5 +260,5 @@ func (n *narrator) step(step format.Step) (done func()) {
 // faultWords describes the effect of the arguments of `ddsctl fault inject`.
 func faultWords(args []string) string {
 	spec, _ := fault.Parse(args) // the step reports a mistake
-	return NarrateFault(spec.Kind, spec.Targets...)
+	return diagram.NarrateFault(spec.Kind, spec.Targets...)
 }

@@ -76,6 +76,14 @@ func (l *Lab) Views() []format.View {
 	return l.Definition.Format.Views
 }
 
+// Outcome returns the outcome that the lab declares, or the default one.
+func (l *Lab) Outcome() format.Outcome {
+	if l.Definition == nil || l.Definition.Format == nil {
+		return format.Outcome{}
+	}
+	return l.Definition.Format.Outcome
+}
+
 // routesOf returns what a lab declares about its requests.
 func routesOf(lab *labs.Lab) []telemetry.Route {
 	if lab.Format == nil {

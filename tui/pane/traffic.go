@@ -92,17 +92,16 @@ func Traffic(r cell.Region, d Data, name string) {
 
 // withoutTraffic explains why there are no results, and adds the reason or the next step.
 func (d Data) withoutTraffic() (state, more string) {
-	hasClient := slices.ContainsFunc(d.Snapshot.Nodes, func(n telemetry.Node) bool { return n.Kind == "client" })
-	if hasClient && series.Pending(d.Snapshot, "traffic") {
-		return "not measured yet", ""
+	if !series.TrafficUnmeasured(d.Snapshot) {
+		return "no traffic", ": traffic start"
 	}
 
 	for _, source := range d.Snapshot.Sources {
-		if hasClient && source.Name == "traffic" && source.State == telemetry.SourceAbsent {
+		if source.Name == "traffic" && source.State == telemetry.SourceAbsent {
 			return "not measured", source.Text
 		}
 	}
-	return "no traffic", ": traffic start"
+	return "not measured yet", ""
 }
 
 func sparkRow(r cell.Region, label string, s *history.Series, ink cell.Ink) {

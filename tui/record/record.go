@@ -15,14 +15,15 @@ import (
 
 // Snapshots writes Snapshots as lines of JSON.
 type Snapshots struct {
-	enc   *json.Encoder
-	views []format.View // for the next line
+	enc  *json.Encoder
+	next line // has the description of the lab, until it is written
 }
 
-// line is a line of a recording of Snapshots. Readers of Snapshots ignore the key views.
+// line is a line of a recording of Snapshots. Readers of Snapshots ignore the keys views and outcome.
 type line struct {
 	telemetry.Snapshot
-	Views []format.View `json:"views,omitempty"`
+	Views   []format.View  `json:"views,omitempty"`
+	Outcome format.Outcome `json:"outcome,omitzero"`
 }
 
 // NewSnapshots returns a writer for Snapshots.
@@ -30,13 +31,15 @@ func NewSnapshots(w io.Writer) *Snapshots { return &Snapshots{enc: json.NewEncod
 
 // Write writes a Snapshot.
 func (s *Snapshots) Write(snapshot telemetry.Snapshot) error {
-	next := line{snapshot, s.views}
-	s.views = nil
+	next := s.next
+	next.Snapshot, s.next = snapshot, line{}
 	return s.enc.Encode(next)
 }
 
-// Describe adds the lab's views to the next Snapshot, so that a replay can draw them without the lab's files.
-func (s *Snapshots) Describe(views []format.View) { s.views = views }
+// Describe adds the lab's views and outcome to the next Snapshot, so that a replay needs none of the lab's files.
+func (s *Snapshots) Describe(views []format.View, outcome format.Outcome) {
+	s.next = line{Views: views, Outcome: outcome}
+}
 
 // Recording is a recording that can be replayed: an asciicast or Snapshots.
 type Recording struct {
@@ -44,8 +47,9 @@ type Recording struct {
 	Snapshots []telemetry.Snapshot
 	Tape      *Tape
 	Cast      *Screen
-	// Views are the first ones that the recording describes.
-	Views []format.View
+	// Views and Outcome are the first ones that the recording describes.
+	Views   []format.View
+	Outcome format.Outcome
 
 	lines *lines
 }
@@ -136,6 +140,9 @@ func (r *Recording) add(text []byte) error {
 	r.Snapshots = append(r.Snapshots, l.Snapshot)
 	if r.Views == nil {
 		r.Views = l.Views
+	}
+	if len(r.Snapshots) == 1 {
+		r.Outcome = l.Outcome
 	}
 	return nil
 }

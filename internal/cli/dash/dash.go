@@ -266,7 +266,7 @@ func recordKind(name string) (record.Kind, error) {
 // recordingData returns the options of a dashboard that also writes its Snapshots to a file.
 func recordingData(options tui.Options, file io.Writer) tui.Options {
 	figures, remember := record.NewSnapshots(file), options.Heard
-	options.Opened = func(s *tui.Session) { figures.Describe(s.Views) }
+	options.Opened = func(s *tui.Session) { figures.Describe(s.Views, s.Outcome) }
 	options.Heard = func(s telemetry.Snapshot) error {
 		if remember != nil {
 			_ = remember(s)
@@ -300,7 +300,8 @@ func dashReplay(
 	if o.cut {
 		length = max(o.after, time.Nanosecond)
 	}
-	options.Session = &tui.Session{Project: first.Project, Lab: first.Lab, Replay: true, Views: recording.Views}
+	options.Session = &tui.Session{Project: first.Project, Lab: first.Lab, Replay: true,
+		Views: recording.Views, Outcome: recording.Outcome}
 	addFromCatalogue(ctx, options.Session)
 	if o.snapshot != "" {
 		options.Session.Source, o.steps = recording.source(steps, length, 0), steps

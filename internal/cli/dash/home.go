@@ -146,7 +146,7 @@ func (h *dashHome) session(ctx context.Context, lab workspace.Lab, named bool) (
 		}
 		s.Lesson = dashLesson{h.ws.WithLab(lab.Name), h.ws.Console}
 	}
-	s.Views = handle.Views()
+	s.Views, s.Outcome = handle.Views(), handle.Outcome()
 	s.Past = h.past.of(lab.Name, lab.State.Containers, time.Now())
 	s.HasShell = func(ctx context.Context, id string) (bool, error) { return workspace.HasShell(ctx, client, id) }
 	s.Study = dashStudy{h.ws.WithLab(lab.Name), lab.Slug}
@@ -174,7 +174,8 @@ func (s dashSource) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot,
 	}
 }
 
-// addFromCatalogue adds the guide and the code to the replay of a catalogue lab, and the views if it has none.
+// addFromCatalogue adds the guide and the code to the replay of a catalogue lab. If it has no views, it gets the lab's
+// views and outcome.
 func addFromCatalogue(ctx context.Context, replay *tui.Session) {
 	lab, err := workspace.Read(ctx, replay.Lab)
 	if err != nil {
@@ -182,7 +183,7 @@ func addFromCatalogue(ctx context.Context, replay *tui.Session) {
 	}
 	replay.Guide, replay.Code = grader.GuideSoFar(lab, progress.New("", nil)), trylist.CodeOf(lab)
 	if replay.Views == nil && lab.Format != nil {
-		replay.Views = lab.Format.Views
+		replay.Views, replay.Outcome = lab.Format.Views, lab.Format.Outcome
 	}
 }
 

@@ -35,7 +35,7 @@ func (t try) selecting(node string) try {
 
 var knownCases = map[string][]knownCase{
 	"sharded-redis": {{try: switching(injected("kill", "redis-2"), "eject"), after: 10 * time.Second,
-		shows: `(?s)^[^\n]*errors (<?\d(\.\d)?|1\d) %.*✗ redis-2.*killed`}},
+		shows: `(?s)^[^\n]*(succeed| (<?\d(\.\d)?|1\d) % of requests fail).*✗ redis-2.*killed`}},
 	"caching-layer": {{try: injected("kill", "front"), after: 25 * time.Second,
 		shows: `(?s)front page +▚ failed.*traffic visitors`}},
 	"ten-percent-experiment": {
@@ -45,16 +45,16 @@ var knownCases = map[string][]knownCase{
 		{try: injected("kill", "web-v2"), after: 12 * time.Second, shows: `both +█ ok \d\d %`},
 	},
 	"replicated-shards": {{try: injected("kill", "shard-b-1", "shard-b-2"), after: 8 * time.Second,
-		shows: `(?s)✗ 2 failed.*✗ shard-b.*killed`, never: `3 failed|▲ root`}},
+		shows: `(?s)shard-b-1 and shard-b-2 have been dead.*✗ shard-b.*killed`, never: `root is|▲ root`}},
 	"etcd-locks": {{try: injected("pause", "contender-1"), after: 25 * time.Second,
-		shows: `(?s)owners 2.*[─━] (9\.\d|1\d)/s [─━].*more than one owner`, never: `1 failed|failing`}},
+		shows: `(?s)2 nodes own the lock.*[─━] (9\.\d|1\d)/s [─━].*more than one owner`, never: `is down|failing`}},
 	"config-sidecar": {{try: injected("kill", "etcd").selecting("app"), after: 6 * time.Second,
 		shows: `used by .*client +visitors: p99`, never: `used by .*others:`}},
 	"multi-worker": {
-		{try: injected("kill", "worker"), after: 14 * time.Second, shows: `^.*backlog \d+  oldest \d[\dm]`},
+		{try: injected("kill", "worker"), after: 14 * time.Second, shows: `^.*\d+ videos wait`},
 		{try: try{Title: "too many orders", do: commands("ddsctl traffic set orders --rate 7.5"),
 			undo: commands("ddsctl traffic set orders --rate 0.1", "ddsctl lab scale worker=4")},
-			after: 25 * time.Second, shows: `(?s)^[^\n]*backlog \d\d+  oldest \d[\dm].*queue backlog \d\d+`},
+			after: 25 * time.Second, shows: `(?s)^[^\n]*\d\d+ videos wait.*queue backlog \d\d+`},
 	},
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
+	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -82,11 +83,14 @@ func judge(t *testing.T, run string) {
 // eachFrame draws a run in dashboards of several sizes, and passes on the frames that belong to a try.
 func eachFrame(t *testing.T, seen recording.Recording, tries []try, see func(try, frame)) {
 	const viewWidth = 80
+	declared, err := labs.Open(t.Context(), seen.Snapshots[0].Lab, labs.Options{})
+	require.NoError(t, err)
 	source := tui.Recording{Replay: record.Replay{Recorded: seen.Snapshots}}
 	selecting := selection{seen.Snapshots[0].Nodes, tries}.selectedAt
 	film := func(selectedAt func(time.Time) string, width, height int, show func(*cell.Canvas, time.Time)) {
 		lab := seen.Snapshots[0].Lab
 		session := &tui.Session{Project: lab, Lab: lab, Views: seen.Views, Replay: true, Source: source}
+		session.Outcome = declared.Format.Outcome
 		each := func(canvas *cell.Canvas, _ *theme.Theme, at time.Time) error {
 			show(canvas, at)
 			return nil

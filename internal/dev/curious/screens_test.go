@@ -152,5 +152,5 @@ func headerAgreesWithClient(_ try, f frame) bool {
 	}
 	header, _, _ := strings.Cut(f.text, "\n")
 
-	return !strings.Contains(header, "errors 0 %") || !slices.ContainsFunc(f.Traffic, getsNothing)
+	return !strings.Contains(header, " succeed") || !slices.ContainsFunc(f.Traffic, getsNothing)
 }

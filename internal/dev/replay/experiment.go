@@ -41,8 +41,8 @@ func Experiments(ctx context.Context) ([]Subject, error) {
 	return all, nil
 }
 
-// Declared returns the subject's experiment as it is declared now, with the lab's views.
-func (s Subject) Declared(ctx context.Context) (*experiment.Declared, []format.View, error) {
+// Declared returns the subject's experiment as it is declared now, with its lab.
+func (s Subject) Declared(ctx context.Context) (*experiment.Declared, *format.Lab, error) {
 	lab, err := s.Open(ctx)
 	if err != nil {
 		return nil, nil, err
@@ -52,7 +52,7 @@ func (s Subject) Declared(ctx context.Context) (*experiment.Declared, []format.V
 	if declared == nil {
 		return nil, nil, fmt.Errorf("%s has no experiment %q", s.Lab, s.Experiment)
 	}
-	return declared, lab.Format.Views, nil
+	return declared, lab.Format, nil
 }
 
 // experiment judges each trial again from its Snapshots, and compares it with the control.
@@ -109,7 +109,7 @@ func figuresOf(e format.Experiment, t experiment.Trial) string {
 // experimentTranscript returns the trials of a recording, and the dashboard after the last one.
 func (s Subject) experimentTranscript(ctx context.Context, r recording.Recording, j Judgement) (Transcript, error) {
 	t := Transcript{Text: "# Trials\n\n" + strings.Join(j.Lines, "\n") + "\n"}
-	declared, views, err := s.Declared(ctx)
+	declared, lab, err := s.Declared(ctx)
 	if err != nil {
 		return t, err
 	}
@@ -119,7 +119,8 @@ func (s Subject) experimentTranscript(ctx context.Context, r recording.Recording
 	}
 
 	frame := Frame{Title: "After the last trial", Seen: r.Snapshots, Width: 80, Height: 24}
-	o := tui.Options{Session: &tui.Session{Project: s.Lab, Lab: s.Lab, Views: views, Replay: true, Source: source}}
+	o := tui.Options{Session: &tui.Session{Project: s.Lab, Lab: s.Lab, Replay: true, Source: source}}
+	o.Session.Views, o.Session.Outcome = lab.Views, lab.Outcome
 	canvas, _, err := tui.Still(ctx, o, frame.Width, frame.Height, len(r.Snapshots))
 	if err != nil {
 		return t, err

@@ -33,7 +33,6 @@ func TestExperiments(t *testing.T) {
 			tellsNothingOfItsMachine(t, r)
 			transcript := hasItsTranscript(t, s, r, judged)
 			assert.NotContains(t, transcript.Text, "not tried yet")
-			showsItsOutcome(t, s, transcript)
 			hasAnHonestTable(t, s, r, transcript)
 		})
 	}

@@ -23,6 +23,7 @@ type Frame struct {
 	Title         string
 	Seen          []telemetry.Snapshot
 	Views         []format.View
+	Outcome       format.Outcome
 	Step          *moment.Played // the step that it belongs to, or nil
 	Lesson        bool           // it shows the page of the lesson instead of the first page
 	Covered       bool           // that page has no figures, as during a question that they could answer
@@ -46,9 +47,11 @@ func (s Subject) Frames(ctx context.Context, r recording.Recording) ([]Frame, er
 		return nil, err
 	}
 	views := lab.Format.Views
-	frames := []Frame{{Title: "At rest", Seen: AtRest(r), Views: views, Width: 80, Height: 24}}
+	rest := Frame{Title: "At rest", Seen: AtRest(r), Views: views, Outcome: lab.Format.Outcome, Width: 80, Height: 24}
+	frames := []Frame{rest}
 	if s.Case != 0 {
 		felt := Frame{Title: "At the key moment", Seen: untilFelt(r), Views: views, Width: 120, Height: 36}
+		felt.Outcome = rest.Outcome
 		return append(frames, felt), nil
 	}
 	for _, step := range r.Played(builtin.StepsOf(ctx, lab)) {
@@ -56,7 +59,7 @@ func (s Subject) Frames(ctx context.Context, r recording.Recording) ([]Frame, er
 			continue
 		}
 		held := Frame{Title: "Lesson: " + step.Name, Views: views, Step: &step, Lesson: true, Width: 80, Height: 24}
-		held.Seen = period.Until(r.Snapshots, step.Concluded)
+		held.Seen, held.Outcome = period.Until(r.Snapshots, step.Concluded), rest.Outcome
 		frames = append(frames, held)
 		if step.Found != nil && step.Found.Main {
 			wide := held
@@ -77,6 +80,7 @@ func (f Frame) Draw(ctx context.Context, lab string) (*cell.Canvas, *theme.Theme
 		source.Steps = []moment.Played{*f.Step}
 	}
 	o := tui.Options{Session: &tui.Session{Project: lab, Lab: lab, Views: f.Views, Replay: true, Source: source}}
+	o.Session.Outcome = f.Outcome
 	if !f.Lesson {
 		return tui.Still(ctx, o, f.Width, f.Height, len(f.Seen))
 	}

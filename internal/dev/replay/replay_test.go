@@ -51,7 +51,7 @@ func TestRecordings(t *testing.T) {
 			fitsALesson(t, s, r)
 			transcript := hasItsTranscript(t, s, r, judged)
 			showsItsMoments(t, s, r, transcript)
-			showsItsOutcome(t, s, transcript)
+			tellsItsStory(t, s, r)
 			hasItsSamples(t, s, r)
 		})
 	}
@@ -167,6 +167,7 @@ func TestARecordingIsOutdatedByAllChangesExceptThoseOfWords(t *testing.T) {
 		{"lab.yaml", "How many requests fail", "What share fails", false},
 		{"lab.yaml", "You only have to change one word", "Change one word", false},
 		{"lab.yaml", "to: redis-1, port: 6379", "to: redis-1, port: 6379, pull: true", false},
+		{"lab.yaml", "\nviews:", "\noutcome: {ignore: [shop]}\nviews:", false},
 		{"lab.yaml", "main: true", "main: false", false},
 		{"lab.yaml", "redis-1: {", "redis-1: {machine: left, ", false},
 		{"compose.yaml", "services:", "# A comment.\nservices:", false},

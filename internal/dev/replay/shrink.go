@@ -29,7 +29,8 @@ const (
 // Shrink removes details from a recording. The Snapshots of an incident are judged, and those of a lesson only drawn.
 func (s Subject) Shrink(r *recording.Recording) {
 	ids, whole := map[string]string{}, waterfallTimes(*r)
-	r.Views, r.Steps = nil, nil // replays use those of the catalogue, which can change without a new recording
+	// Replays use those of the catalogue, which can change without a new recording.
+	r.Views, r.Outcome, r.Steps = nil, format.Outcome{}, nil
 	for i := range r.Snapshots {
 		snapshot := &r.Snapshots[i]
 		inWaterfall := slices.ContainsFunc(whole, func(drawn time.Time) bool {

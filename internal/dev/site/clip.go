@@ -35,10 +35,11 @@ const (
 
 // clip is the part of a recording that leads to the moment of a step. Each Snapshot is a frame.
 type clip struct {
-	lab   string
-	step  moment.Played
-	views []format.View
-	seen  []telemetry.Snapshot // from the beginning of the recording to the moment
+	lab     string
+	step    moment.Played
+	views   []format.View
+	outcome format.Outcome
+	seen    []telemetry.Snapshot // from the beginning of the recording to the moment
 }
 
 // clipOf returns the clip of the step with a heading or an ID.
@@ -48,7 +49,7 @@ func clipOf(ctx context.Context, lab *labs.Lab, r recording.Recording, step stri
 	if at < 0 {
 		return clip{}, fmt.Errorf("the step %q has no recorded moment: add one, or change %s", step, scriptsFile)
 	}
-	c := clip{lab: lab.Slug, step: steps[at], views: lab.Format.Views}
+	c := clip{lab: lab.Slug, step: steps[at], views: lab.Format.Views, outcome: lab.Format.Outcome}
 	c.step.From = time.Time{} // its view is on display from the first frame
 	c.seen = period.Until(r.Snapshots, c.step.Found.At)
 	return c, nil
@@ -61,7 +62,7 @@ func (c clip) until(t time.Time) []telemetry.Snapshot {
 
 // draw returns what a lesson shows of its lab after some Snapshots.
 func (c clip) draw(ctx context.Context, seen []telemetry.Snapshot, columns int, covered bool) (*cell.Canvas, error) {
-	f := replay.Frame{Seen: seen, Views: c.views, Step: &c.step, Lesson: true, Covered: covered}
+	f := replay.Frame{Seen: seen, Views: c.views, Outcome: c.outcome, Step: &c.step, Lesson: true, Covered: covered}
 	f.Width, f.Height = columns, lessonRows
 	canvas, _, err := f.Draw(ctx, c.lab)
 	if err != nil {

@@ -33,7 +33,7 @@ func (t *tester) recordSnapshots(ctx context.Context, steps []lesson.Step) (stop
 	}
 	t.recorder, t.paced = cmp.Or(given, &recording.Recorder{}), given != nil
 	if t.lab.Format != nil {
-		t.recorder.Describe(t.lab.Format.Views, builtin.StepsOf(ctx, t.lab))
+		t.recorder.Describe(t.lab.Format, builtin.StepsOf(ctx, t.lab))
 	}
 
 	// A recording has only every second traffic report, so it can miss a rare request that a learner sees.

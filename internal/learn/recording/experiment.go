@@ -31,14 +31,15 @@ func (t Trial) judged(e format.Experiment) experiment.Result {
 // streamStart is how long a new stream of Snapshots lacks rates.
 const streamStart = 700 * time.Millisecond
 
-// DescribeExperiment sets the lab's views, and the experiment that the following trials belong to.
-func (r *Recorder) DescribeExperiment(views []format.View, declared *experiment.Declared) {
+// DescribeExperiment sets the lab's views and outcome, and the experiment that the following trials belong to.
+func (r *Recorder) DescribeExperiment(lab *format.Lab, declared *experiment.Declared) {
 	if r == nil {
 		return
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.recorded.Views, r.recorded.Experiment, r.step = views, declared, declared.Experiment.Name
+	r.recorded.Views, r.recorded.Outcome = lab.Views, lab.Outcome
+	r.recorded.Experiment, r.step = declared, declared.Experiment.Name
 }
 
 // AddTrial appends a trial that has ended. The Snapshots of a placebo are only judged, and never drawn.

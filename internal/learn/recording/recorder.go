@@ -47,14 +47,14 @@ func (r *Recorder) KeepLast(n int) {
 	r.recorded.Snapshots = slices.Delete(r.recorded.Snapshots, 0, max(0, len(r.recorded.Snapshots)-n))
 }
 
-// Describe sets the lab's views and the steps of its lesson.
-func (r *Recorder) Describe(views []format.View, steps []moment.Step) {
+// Describe sets the lab's views and outcome, and the steps of its lesson.
+func (r *Recorder) Describe(lab *format.Lab, steps []moment.Step) {
 	if r == nil {
 		return
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.recorded.Views, r.recorded.Steps = views, steps
+	r.recorded.Views, r.recorded.Outcome, r.recorded.Steps = lab.Views, lab.Outcome, steps
 }
 
 // Begin notes the beginning of a step. The following notes belong to it.

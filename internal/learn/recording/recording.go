@@ -31,7 +31,8 @@ import (
 type Recording struct {
 	Snapshots []telemetry.Snapshot
 	Notes     []Note
-	// Views, Steps and Experiment are for a replay without the lab's files.
+	// Views, Outcome, Steps and Experiment are for a replay without the lab's files.
+	Outcome    format.Outcome
 	Views      []format.View
 	Steps      []moment.Step
 	Experiment *experiment.Declared
@@ -128,6 +129,7 @@ type additions struct {
 	Views []format.View `json:"views,omitempty"`
 	Steps []moment.Step `json:"steps,omitempty"`
 
+	Outcome    format.Outcome       `json:"outcome,omitzero"`
 	Experiment *experiment.Declared `json:"experiment,omitempty"`
 }
 
@@ -137,7 +139,7 @@ func (r Recording) Write(w io.Writer) error {
 		return errors.New("the lab sent no data")
 	}
 	notes := r.Notes
-	added := additions{Views: r.Views, Steps: r.Steps, Experiment: r.Experiment}
+	added := additions{Views: r.Views, Outcome: r.Outcome, Steps: r.Steps, Experiment: r.Experiment}
 	for i, s := range r.Snapshots {
 		due := slices.IndexFunc(notes, func(n Note) bool { return n.Time.After(s.Time) })
 		if due < 0 || i == len(r.Snapshots)-1 {
@@ -182,6 +184,9 @@ func Read(from io.Reader) (Recording, error) {
 		r.Snapshots = append(r.Snapshots, l.Snapshot)
 		r.Notes, r.Views = append(r.Notes, l.Notes...), append(r.Views, l.Views...)
 		r.Steps, r.Experiment = append(r.Steps, l.Steps...), cmp.Or(r.Experiment, l.Experiment)
+		if len(r.Snapshots) == 1 {
+			r.Outcome = l.Outcome
+		}
 	}
 	if len(r.Snapshots) == 0 {
 		return r, errors.New("it is empty")

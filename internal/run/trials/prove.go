@@ -32,7 +32,7 @@ func Prove(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured, 
 	p.progress = func(format.Experiment, experiment.Trial) { p.began = cmp.Or(p.began, time.Now()) }
 
 	declared := up.Files.Format
-	recorder.DescribeExperiment(declared.Views, experiment.Declare(declared, chosen[0].Name))
+	recorder.DescribeExperiment(declared, experiment.Declare(declared, chosen[0].Name))
 	if recorder != nil {
 		p.bench = On(Connect(ws), up.Lab.Name, recording.TapFor(declared.Views)).withLeadIn(recordedLeadIn)
 	}

@@ -144,7 +144,7 @@ views:
       - {value: "succeeded > 0", row: "{workload}", part: get pages}
       - {value: "failures{kind=tls} > 0", row: "{workload}", part: refuse the cert}
       - {value: "failures > 0", row: "{workload}", part: no response}
-    tones: {get pages: good, refuse the cert: bad, no response: warn}
+    tones: {get pages: good, refuse the cert: bad, no response: bad}
   - name: packets
     title: the cost of TLS handshakes
     widget: levels
@@ -165,7 +165,7 @@ views:
       - {value: "succeeded{workload!=robots}", row: requests, part: browsers served}
       - {value: "failures{kind=tls}", row: requests, part: certificate refused}
       - {value: "failures{kind!=tls}", row: requests, part: no response}
-    tones: {scripts served: cyan, browsers served: good, certificate refused: bad, no response: warn}
+    tones: {scripts served: cyan, browsers served: good, certificate refused: bad, no response: bad}
 
 tools:
   nginx: {node: nginx}

@@ -145,6 +145,14 @@ variants:
     about: app may use a whole core instead of a quarter
     compose: compose.whole-core.yaml
 
+outcome:
+  figures:
+    - name: p99 of visits
+      value: "p99{workload=visitors}"
+      unit: s
+      bad_if: "> 30ms"
+      bad: "the slowest visits take {value}"
+
 views:
   - name: processes
     title: CPU by process, as topz sees it

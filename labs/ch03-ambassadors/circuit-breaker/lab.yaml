@@ -95,6 +95,16 @@ try:
     run: curl -sS -m 5 -w 'status %{http_code} after %{time_total} s\n' http://127.0.0.1:20330/buy
     about: what a buyer gets, and how long it takes
 
+outcome:
+  # One payment in twenty always fails, so the buyers have a limit of their own.
+  ignore: [buyers]
+  figures:
+    - name: failed payments
+      value: "failures{workload=buyers}"
+      unit: /s
+      bad_if: "> 4"
+      bad: "payments fail at {value}"
+
 views:
   - &workers
     name: shop

@@ -121,7 +121,7 @@ views:
     window: 5s
     series:
       - {value: "answered{workload=visitors|schools}", row: "{workload}", part: "{by}"}
-    tones: {v1: good, v2: warn}
+    tones: {v1: blue, v2: purple}
   - name: errors
     title: errors by version
     widget: shares

@@ -143,6 +143,21 @@ variants:
     about: the normalizer knows the level OOPS, and treats it as an error
     files: {syslog-ng.conf: syslog-ng-oops.conf}
 
+outcome:
+  figures:
+    - name: unread lines
+      value: stat:log_waiting
+      unit: lines
+      bad_if: "> 25"
+      bad: "{value} log lines wait unread"
+    - name: malformed
+      value: increase(stat:log_malformed)
+      total: increase(stat:log_records)
+      window: 10s
+      bad_if: "> 20%"
+      bad: "{value} of records are malformed"
+      good: "{value} of records are malformed"
+
 views:
   - name: backlog
     title: backlog of unread log lines
@@ -152,7 +167,7 @@ views:
     unit: lines
     series:
       - {value: "stat:log_waiting", row: "{source}.log", part: waiting}
-    tones: {waiting: warn}
+    tones: {waiting: cyan}
   - name: records
     title: well-formed and malformed records by service
     widget: shares

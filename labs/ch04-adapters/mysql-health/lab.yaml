@@ -108,6 +108,10 @@ variants:
     about: the check runs SELECT 1 and does not use any table
     files: {health.sql: health-shallow.sql}
 
+outcome:
+  # These two are health checks.
+  ignore: [adapter, port]
+
 views:
   - name: checks
     title: shop requests and health check results

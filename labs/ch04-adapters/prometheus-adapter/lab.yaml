@@ -148,6 +148,15 @@ variants:
     about: the only alert is the one for a Redis that does not respond
     files: {rules.yml: rules-redis-only.yml}
 
+outcome:
+  figures:
+    - name: scrapes that work
+      value: "stat:up{job=redis}"
+      unit: targets
+      bad_if: "== 0"
+      bad: "no metrics of Redis for {time}"
+      good: Prometheus gets metrics
+
 views:
   - name: signals
     title: shop requests, up metrics and alerts

@@ -119,6 +119,14 @@ variants:
     about: the cache serves an expired response while it fetches a new one
     files: {cache.vcl: grace.vcl}
 
+outcome:
+  figures:
+    - name: p99 of lookups
+      value: "p99{workload=readers}"
+      unit: s
+      bad_if: "> 250ms"
+      bad: "the slowest lookups take {value}"
+
 views:
   - name: hits
     title: cache hits and misses
@@ -127,7 +135,7 @@ views:
     series:
       - {value: "answered{workload=readers}", row: lookups, part: "{by}"}
       - {value: "answered{workload=visitors}", row: front page, part: "{by}"}
-    tones: {hit: good, miss: warn}
+    tones: {hit: good, miss: purple}
   - name: front
     title: front page visits and fetches
     widget: levels
@@ -137,7 +145,7 @@ views:
       - {value: "succeeded{workload=visitors}", row: visitors, part: visitors, unit: visits/s}
       - {value: "rate{from=cache, to=front}", row: page fetches, part: fetches, unit: /s}
       - {value: "waiting{from=cache, to=front}", row: concurrent fetches, part: fetches}
-    tones: {visitors: good, fetches: warn}
+    tones: {visitors: good, fetches: purple}
   - name: waits
     title: requests that wait for a fetch
     widget: levels
@@ -145,7 +153,7 @@ views:
     series:
       - {value: "succeeded{workload=visitors}", row: front page visits, part: visits}
       - {value: "stat:coalesced_per_second{node=cache}", row: requests that wait, part: wait}
-    tones: {visits: good, wait: warn}
+    tones: {visits: good, wait: purple}
     note: a few of those that wait are word lookups
   - name: queues
     title: cache misses and replica queues
@@ -157,7 +165,7 @@ views:
       - {value: "answered{workload=readers, by=hit}", row: cache hits, part: hit}
       - {value: "rate{from=cache, to=replica-*}", row: misses, part: miss}
       - {value: "waiting{from=cache, to=replica-*}", row: queued at replicas, part: queue, unit: requests}
-    tones: {hit: good, miss: warn, queue: bad}
+    tones: {hit: good, miss: purple, queue: cyan}
 
 tools:
   varnishadm: {node: cache, run: [varnishadm, -n, /var/lib/varnish]}

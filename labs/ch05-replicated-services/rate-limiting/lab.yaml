@@ -95,6 +95,16 @@ try:
     run: "curl -s --parallel -w '%{http_code}\\n' -H 'X-Api-Key: me' 'http://127.0.0.1:20530/[1-60]' 2>/dev/null | grep -E '^[0-9]{3}$' | sort | uniq -c"
     about: 60 requests at once, counted by status
 
+outcome:
+  # The limiter is meant to reject these two.
+  ignore: [greedy, batch]
+  figures:
+    - name: p99 of polite
+      value: "p99{workload=polite}"
+      unit: s
+      bad_if: "> 250ms"
+      bad: "polite clients wait up to {value}"
+
 views:
   - name: clients
     title: requests by client

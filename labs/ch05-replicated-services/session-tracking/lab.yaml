@@ -129,6 +129,15 @@ variants:
         series:
           - {value: "answered{workload=school}", part: "{by}"}
 
+outcome:
+  figures:
+    - name: lost sessions
+      value: "answered{workload=readers, by=new}"
+      total: "answered{workload=readers}"
+      bad_if: "> 5%"
+      bad: "{value} of requests find no session"
+      good: users keep their sessions
+
 views:
   - name: readers
     title: users by replica

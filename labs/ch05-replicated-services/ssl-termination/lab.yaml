@@ -135,6 +135,16 @@ variants:
     about: both nginx servers encrypt session tickets with the same secret
     files: {tls.conf: one-secret.conf}
 
+outcome:
+  figures:
+    - name: not resumed
+      value: "answered{workload=returning, by=full}"
+      total: "answered{workload=returning}"
+      window: 5s
+      bad_if: "> 20%"
+      bad: "{value} of sessions are not resumed"
+      good: returning clients resume their sessions
+
 views:
   - name: handshakes
     title: "TLS handshakes: only returning clients have a ticket"

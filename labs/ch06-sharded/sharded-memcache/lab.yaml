@@ -127,6 +127,20 @@ variants:
     about: an edit deletes the cached page, and every cached page expires after five minutes
     files: {app.py: app_invalidating.py}
 
+outcome:
+  figures:
+    - name: no shard
+      value: "answered{workload=readers, by=ERROR}"
+      total: "answered{workload=readers}"
+      bad_if: "> 1%"
+      bad: "{value} of lookups reach no shard"
+    - name: cache misses
+      value: "answered{workload=readers, by=MISS}"
+      total: "answered{workload=readers}"
+      bad_if: "> 55%"
+      bad: "{value} of lookups miss the cache"
+      good: "{value} of lookups miss the cache"
+
 views:
   - name: lookups
     title: page sources and cache lookups
@@ -139,7 +153,7 @@ views:
       - {value: "answered{by=HIT}", row: lookups, part: hit}
       - {value: "answered{by=MISS}", row: lookups, part: miss}
       - {value: "answered{by=ERROR}", row: lookups, part: no shard}
-    tones: {hit: good, miss: warn, slow store: warn, no shard: bad}
+    tones: {hit: good, miss: white, slow store: white, no shard: bad}
   - name: space
     title: cached pages, out of 900
     widget: levels

@@ -114,6 +114,19 @@ variants:
     about: /modulo uses consistent hashing too
     files: {shards.sh: shards-ring.sh}
 
+outcome:
+  figures:
+    - name: misses, modulo
+      value: "answered{workload=modulo, by=MISS}"
+      total: "answered{workload=modulo}"
+      bad_if: "> 30%"
+      bad: "{value} miss the cache with modulo"
+    - name: misses, ring
+      value: "answered{workload=consistent, by=MISS}"
+      total: "answered{workload=consistent}"
+      bad_if: "> 30%"
+      bad: "{value} miss the cache on the ring"
+
 views:
   - name: owners
     title: pages by shard
@@ -140,7 +153,7 @@ views:
       - {value: "answered{by=MISS}", row: all users, part: store}
       - {value: "answered{by=HIT}", row: "{workload}", part: cache}
       - {value: "answered{by=MISS}", row: "{workload}", part: store}
-    tones: {cache: good, store: warn}
+    tones: {cache: good, store: purple}
 
 lesson:
   - show: A page and its shard

@@ -112,6 +112,21 @@ variants:
     about: the root also asks a second leaf if a lookup takes more than 60 ms
     files: {root.py: root_hedged.py}
 
+outcome:
+  figures:
+    - name: median query
+      value: "p50{workload=readers}"
+      unit: s
+      bad_if: "> 200ms"
+      bad: "the median query takes {value}"
+      good: "the median query takes {value}"
+    - name: partial results
+      value: "answered{workload=readers, by=partial|none}"
+      total: "answered{workload=readers}"
+      bad_if: "> 1%"
+      bad: "{value} of results are incomplete"
+      good: all results are complete
+
 views:
   - name: query
     title: one query and its lookups
@@ -125,7 +140,7 @@ views:
       - {value: "outcomes{from=root, outcome=ok}", row: lookups, part: "{to}"}
       - {value: "answered{by=complete|partial}", row: queries, part: "{by}"}
       - {value: failures, row: queries, part: failed}
-    tones: {complete: good, partial: warn, failed: bad}
+    tones: {complete: good, partial: bad, failed: bad}
 
 lesson:
   - show: One query

@@ -125,6 +125,16 @@ variants:
     workloads:
       - {<<: *readers, mix: [{operation: request, path: "/search?limit=1&q=light&leaves=1"}]}
 
+outcome:
+  figures:
+    - name: slow queries
+      value: "stat:search_speed_total_per_second{of=root, speed=slow}"
+      total: "stat:search_speed_total_per_second{of=root}"
+      window: 10s
+      bad_if: "> 10%"
+      bad: "{value} of queries are slow"
+      good: "{value} of queries are slow"
+
 views:
   - name: tail
     title: "tail latency: responses that take 400 ms or more"

@@ -106,13 +106,22 @@ variants:
           - {value: "stat:search_parts_total_per_second{leaf=none}", row: "words {part}", part: missing}
           - {value: "answered{by=complete|partial}", row: results, part: "{by}"}
           - {value: failures, row: results, part: failed}
-        tones: {missing: bad, complete: good, partial: warn, failed: bad}
+        tones: {missing: bad, complete: good, partial: bad, failed: bad}
   replicated:
     about: two leaves hold each shard
     files: {root.yaml: root-replicated.yaml}
   hedged:
     about: the root may repeat a late request, but each shard is still on one leaf
     files: {root.yaml: root-hedged.yaml}
+
+outcome:
+  figures:
+    - name: partial results
+      value: "answered{workload=readers, by=partial|none}"
+      total: "answered{workload=readers}"
+      bad_if: "> 1%"
+      bad: "{value} of results are incomplete"
+      good: all results are complete
 
 views:
   - name: parts
@@ -125,7 +134,7 @@ views:
       - {value: "stat:search_parts_total_per_second{leaf=none}", row: "verses {part}", part: missing}
       - {value: "answered{by=complete|partial}", row: results, part: "{by}"}
       - {value: failures, row: results, part: failed}
-    tones: {missing: bad, complete: good, partial: warn, failed: bad}
+    tones: {missing: bad, complete: good, partial: bad, failed: bad}
   - name: leaves
     title: searches by leaf, and query results
     widget: shares
@@ -134,7 +143,7 @@ views:
       - {value: "outcomes{from=root, to=leaf-*, outcome=ok}", row: searches, part: "{to}"}
       - {value: "answered{by=complete|partial}", row: results, part: "{by}"}
       - {value: failures, row: results, part: failed}
-    tones: {complete: good, partial: warn, failed: bad}
+    tones: {complete: good, partial: bad, failed: bad}
 
 lesson:
   - show: Every leaf answers

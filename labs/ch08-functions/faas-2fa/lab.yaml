@@ -162,6 +162,20 @@ try:
     undo: curl -sS --request POST 'http://127.0.0.1:20811/behave?errors=0'
     about: it rejects every message; what happens to new logins?
 
+outcome:
+  figures:
+    - name: sent twice
+      value: "increase(stat:ledger_duplicates{node=sms})"
+      unit: messages
+      bad_if: "> 0"
+      bad: "{value} {code was|codes were} sent twice"
+      good: no code is sent twice
+    - name: never sent
+      value: "increase(stat:event_dead{node=functions})"
+      unit: messages
+      bad_if: "> 0"
+      bad: "{value} {login was|logins were} given up"
+
 views:
   - name: gateway
     title: SMS messages and retries
@@ -175,7 +189,7 @@ views:
       - {value: "stat:ledger_duplicates{node=sms}", row: retries, part: sent again}
       - {value: "stat:ledger_replayed{node=sms}", row: retries, part: not sent again}
       - {value: "stat:ledger_failed{node=sms}", row: requests rejected, part: rejected}
-    tones: {first message: good, not sent again: good, responses: warn, waiting: warn, "*": bad}
+    tones: {first message: good, not sent again: good, responses: warn, waiting: cyan, "*": bad}
   - name: test
     title: messages per 100 test logins
     widget: levels

@@ -153,6 +153,16 @@ variants:
       - *prices
       - *rare
 
+outcome:
+  figures:
+    - name: cold starts
+      value: "answered{workload=shoppers, by=cold}"
+      total: "answered{workload=shoppers}"
+      window: 5s
+      bad_if: "> 20%"
+      bad: "{value} of orders wait for a cold start"
+      good: orders find a warm process
+
 views:
   - name: processes
     title: processes by function

@@ -155,6 +155,19 @@ variants:
         keys: {distribution: sequential, count: 1000000, prefix: "user-"}
       - *at-once
 
+outcome:
+  figures:
+    - name: backlog
+      value: "stat:event_pending{node=functions}"
+      unit: events
+      bad_if: "> 15"
+      bad: "{value} events wait for a function"
+    - name: dead letters
+      value: "increase(stat:event_dead{node=functions})"
+      unit: events
+      bad_if: "> 0"
+      bad: "{value} {event was|events were} given up"
+
 views:
   - name: queues
     title: backlog by function
@@ -166,7 +179,7 @@ views:
       - {value: "succeeded{workload=sign-ups}", row: sign-ups accepted, part: accepted, unit: /s}
       - {value: "stat:event_pending{function=account|welcome|subscribe}", row: "{function} backlog", part: pending}
       - {value: "stat:event_dead", row: dead letters, part: failed too often}
-    tones: {accepted: good, pending: warn, failed too often: bad}
+    tones: {accepted: good, pending: cyan, failed too often: bad}
   - name: users
     title: sign-ups by outcome
     widget: shares

@@ -102,6 +102,16 @@ variants:
     about: replicas write with compare-and-swap, and retry after a conflict
     files: {tally.py: tally_compare.py}
 
+outcome:
+  figures:
+    - name: lost updates
+      value: "stat:tally_replaced_total_per_second{version=newer}"
+      total: stat:tally_replaced_total_per_second
+      window: 5s
+      bad_if: "> 0"
+      bad: "{value} of writes overwrite an update"
+      good: no update is lost
+
 views:
   - name: writes
     title: writes by outcome

@@ -96,6 +96,20 @@ variants:
     about: an owner stops by its own clock, half a second before its lease ends
     files: {owner.py: owner_careful.py}
 
+outcome:
+  figures:
+    - name: stale writes
+      value: "increase(stat:vault_stale{node=vault})"
+      unit: writes
+      bad_if: "> 0"
+      bad: "{value} {write|writes} by a stale owner"
+    - name: owners
+      value: stat:contender_holds > 0
+      unit: owners
+      bad_if: "!= 1"
+      bad: "{value} {node owns|nodes own} the lease"
+      good: one node owns the lease
+
 views:
   - name: owners
     title: lease holder and vault access

@@ -101,6 +101,20 @@ variants:
     about: the vault rejects stale fencing tokens
     files: {vault.py: vault_fenced.py}
 
+outcome:
+  figures:
+    - name: stale writes
+      value: "increase(stat:vault_stale{node=vault})"
+      unit: writes
+      bad_if: "> 0"
+      bad: "{value} {write|writes} by a stale owner"
+    - name: owners
+      value: stat:contender_holds > 0
+      unit: owners
+      bad_if: "!= 1"
+      bad: "{value} {node owns|nodes own} the lock"
+      good: one node owns the lock
+
 views:
   - name: owners
     title: lock holder and vault access

@@ -174,6 +174,20 @@ variants:
     about: one container runs both scripts, one after the other
     compose: compose.combined.yaml
 
+outcome:
+  figures:
+    - name: waiting videos
+      value: "stat:workqueue_waiting{node=queue}"
+      unit: videos
+      bad_if: "> 8"
+      bad: "{value} videos wait"
+      good: "the backlog is {value}"
+    - name: given up
+      value: "increase(stat:workqueue_dead{node=queue})"
+      unit: videos
+      bad_if: "> 0"
+      bad: "{value} {video was|videos were} given up"
+
 views:
   - name: work
     title: work by stage

@@ -103,6 +103,15 @@ variants:
     about: the worker always has twelve slots
     files: {scaler.py: scaler_ample.py}
 
+outcome:
+  figures:
+    - name: waiting orders
+      value: "stat:workqueue_waiting{node=queue}"
+      unit: orders
+      bad_if: "> 3"
+      bad: "{value} orders wait for a slot"
+      good: "the backlog is {value}"
+
 views:
   - name: slots
     title: slots and backlog
@@ -112,7 +121,7 @@ views:
       - {value: "stat:worker_busy", row: orders in progress, part: in progress}
       - {value: "stat:worker_slots", row: slots, part: provided}
       - {value: "stat:scaler_need", row: desired slots, part: needed}
-    tones: {waiting: warn, in progress: good, needed: idle}
+    tones: {waiting: purple, in progress: good, needed: idle}
   - name: scaling
     title: arrivals, backlog and slots
     widget: levels
@@ -121,9 +130,9 @@ views:
     series:
       - {value: "stat:workqueue_arrivals_total_per_second", row: arrival rate, part: new, unit: /s}
       - {value: "stat:workqueue_waiting", row: orders waiting, part: waiting, unit: orders}
-      - {value: "stat:worker_slots", row: slots provided, part: provided, unit: slots}
-      - {value: "stat:worker_busy", row: slots busy, part: busy, unit: slots}
-    tones: {new: white, waiting: warn, provided: cyan, busy: good}
+      - {value: "stat:worker_slots", row: slots provided, part: provided, unit: slots, limit: 12}
+      - {value: "stat:worker_busy", row: slots busy, part: busy, unit: slots, limit: 12}
+    tones: {new: white, waiting: purple, provided: cyan, busy: good}
 
 lesson:
   - show: One order per second

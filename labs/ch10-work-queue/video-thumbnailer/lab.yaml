@@ -152,6 +152,25 @@ variants:
     about: the queue hands out each item only once
     compose: compose.once.yaml
 
+outcome:
+  figures:
+    - name: waiting videos
+      value: "stat:workqueue_waiting{node=queue}"
+      unit: videos
+      bad_if: "> 8"
+      bad: "{value} videos wait for a worker"
+      good: "the backlog is {value}"
+    - name: held over 3 s
+      value: stat:workqueue_lease_age_seconds > 3
+      unit: videos
+      bad_if: "> 0"
+      bad: "{value} {video is|videos are} held over 3 s"
+    - name: started twice
+      value: "increase(stat:workqueue_redone{node=queue})"
+      unit: videos
+      bad_if: "> 0"
+      bad: "{value} {video was|videos were} started twice"
+
 views:
   - name: leases
     title: leases by worker
@@ -161,8 +180,10 @@ views:
       - {value: "stat:workqueue_lease_age_seconds > 3", row: "{worker}", part: held over 3 s}
       - {value: "stat:workqueue_lease_age_seconds{attempt!=1} <= 3", row: "{worker}", part: retrying}
       - {value: "stat:workqueue_lease_age_seconds{attempt=1} <= 3", row: "{worker}", part: working}
-      - {value: "stat:worker_busy >= 0", row: "{node}", part: idle}
-    tones: {held over 3 s: bad, retrying: warn, working: good, idle: idle}
+      # Its lease has expired, the queue is down, or the queue was read just before the job began.
+      - {value: "stat:worker_busy > 0", row: "{node}", part: "busy, no lease"}
+      - {value: "stat:worker_busy == 0", row: "{node}", part: idle}
+    tones: {held over 3 s: bad, retrying: warn, working: good, "busy, no lease": warn, idle: idle}
     note: short jobs may be missed
   - name: items
     title: items and attempts by outcome
@@ -174,7 +195,7 @@ views:
       - {value: "stat:workqueue_waiting", row: items, part: waiting}
       - {value: "stat:workqueue_done", row: attempts, part: succeeded}
       - {value: "stat:workqueue_wasted_attempts", row: attempts, part: failed}
-    tones: {done: good, succeeded: good, dead-lettered: bad, failed: bad, waiting: warn}
+    tones: {done: good, succeeded: good, dead-lettered: bad, failed: bad, waiting: purple}
     note: since the lab started
 
 lesson:

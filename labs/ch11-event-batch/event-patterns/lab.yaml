@@ -163,6 +163,16 @@ variants:
     about: like direct, but the filter calls the splitter up to three times
     files: {direct/filter.yaml: direct/filter-retrying.yaml}
 
+outcome:
+  figures:
+    - name: unread events
+      value: stat:lag:*
+      unit: events
+      highest: true
+      bad_if: "> 300"
+      bad: "{value} events wait in Kafka"
+      good: the stages keep up
+
 views:
   - name: backlog
     title: consumer lag by stage
@@ -193,7 +203,7 @@ views:
       - {value: "stat:stage_out_total_per_second{node=merger}", row: merger, part: forwarded}
       - {value: "stat:stage_out_total_per_second{node=sharder}", row: sharder, part: forwarded}
       - {value: "stat:stage_dropped_total_per_second", row: "{node}", part: dropped}
-    tones: {forwarded: good, dropped: warn}
+    tones: {forwarded: good, dropped: idle}
 
 lesson:
   - show: Five stages

@@ -140,6 +140,27 @@ variants:
     about: the topic clicks gets three replicas
     compose: compose.replicated.yaml
 
+outcome:
+  figures:
+    - name: unacknowledged for
+      value: stat:producer_waiting_seconds
+      unit: s
+      highest: true
+      bad_if: "> 2s"
+      bad: "records wait {value} for a broker"
+    - name: consumed twice
+      value: increase(stat:counter_repeated)
+      unit: records
+      bad_if: "> 0"
+      bad: "{value} {record was|records were} consumed twice"
+      good: no record is consumed twice
+    - name: unbilled orders
+      value: stat:lag:orders
+      unit: orders
+      highest: true
+      bad_if: "> 150"
+      bad: "{value} orders wait to be billed"
+
 views:
   - name: lag
     title: partition assignment and consumer lag
@@ -152,7 +173,7 @@ views:
       - {value: "stat:consumer_partitions{node=billing}", row: "{node} owns", part: owned}
       - {value: "stat:partition_lag{topic=orders, group=billing} > 25", row: lagging, part: behind}
       - {value: "stat:partition_lag{topic=orders, group=billing}", row: consumer lag, part: behind, unit: orders}
-    tones: {owned: cyan, behind: warn}
+    tones: {owned: cyan, behind: purple}
     note: "lagging: more than 25 records after the committed offset"
   - name: copies
     title: acknowledgements by topic
@@ -164,7 +185,7 @@ views:
       - {value: "stat:producer_waiting_seconds{node=clicks} > 1", row: topic clicks, part: records wait}
       - {value: "stat:producer_waiting_seconds{node=clicks} <= 1", row: topic clicks, part: acknowledged}
       - {value: "state{node=kafka-2}", row: "{node}", part: "{state}"}
-    tones: {acknowledged: good, records wait: warn, ready: idle, down: bad}
+    tones: {acknowledged: good, records wait: bad, ready: idle, down: bad}
 
 lesson:
   - show: Two topics

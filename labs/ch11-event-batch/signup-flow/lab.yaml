@@ -150,6 +150,20 @@ variants:
     about: each request for an email has a new idempotency key
     files: {mailer.py: mailer_random.py}
 
+outcome:
+  figures:
+    - name: undone choices
+      value: "increase(stat:ledger_back{node=accounts})"
+      unit: choices
+      bad_if: "> 0"
+      bad: "{value} {choice was|choices were} undone"
+    - name: sent twice
+      value: "increase(stat:ledger_duplicates{node=mail})"
+      unit: emails
+      bad_if: "> 0"
+      bad: "{value} {email was|emails were} sent twice"
+      good: no email is sent twice
+
 views:
   - name: choices
     title: consumer lag and stale overwrites

@@ -148,6 +148,20 @@ variants:
     about: the shard counted-1 has two workers, and the first result counts
     compose: compose.spare.yaml
 
+outcome:
+  figures:
+    - name: oldest image
+      value: "stat:join_oldest_seconds{node=join}"
+      unit: s
+      bad_if: "> 4s"
+      bad: "an image has waited {value}"
+      good: no image is held up
+    - name: uncounted
+      value: "increase(stat:join_partial{node=join})"
+      unit: images
+      bad_if: "> 0"
+      bad: "{value} {image was|images were} deleted uncounted"
+
 views:
   - name: pictures
     title: progress by image

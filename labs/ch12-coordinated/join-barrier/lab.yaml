@@ -118,6 +118,25 @@ variants:
     about: the barrier releases each report after two seconds, even if a part is missing
     compose: compose.partial.yaml
 
+outcome:
+  figures:
+    - name: waiting reports
+      value: "stat:join_waiting{node=join}"
+      unit: reports
+      bad_if: "> 5"
+      bad: "{value} reports wait at the barrier"
+    - name: partial reports
+      value: "increase(stat:join_partial{node=join})"
+      unit: reports
+      bad_if: "> 0"
+      bad: "{value} {report lacks|reports lack} a part"
+      good: no report lacks a part
+    - name: abandoned
+      value: "increase(stat:join_failed{node=join})"
+      unit: reports
+      bad_if: "> 0"
+      bad: "{value} {report was|reports were} abandoned"
+
 views:
   - name: parts
     title: parts by report

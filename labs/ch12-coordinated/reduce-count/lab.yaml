@@ -109,6 +109,17 @@ variants:
     about: each map step runs a combiner, which adds up its own words first
     files: {count.sh: count_combined.sh}
 
+outcome:
+  figures:
+    - name: finished steps
+      value: "stat:worker_jobs_total_per_second{outcome=done}"
+      unit: /s
+      window: 1s
+      for: 4s
+      bad_if: "== 0"
+      bad: "no step has finished for {time}"
+      good: "steps finish at {value}"
+
 views:
   - name: tree
     title: map and merge steps by run
@@ -118,7 +129,7 @@ views:
       - {value: "stat:reduce_*steps{state=done}", run: "{run}", row: &level "{level} {step}", key: &step "{level}-{first}", part: done}
       - {value: "stat:reduce_*steps{state=due}", run: "{run}", row: *level, key: *step, part: to do}
       - {value: "stat:reduce_*steps{state=blocked}", run: "{run}", row: *level, key: *step, part: blocked}
-    tones: {done: good, to do: warn, blocked: idle}
+    tones: {done: good, to do: cyan, blocked: idle}
   - name: sizes
     title: map input and output
     widget: levels

@@ -142,6 +142,22 @@ variants:
     about: "exponential buckets: each starts 8 % above the previous one"
     files: {histogram.sh: histogram_relative.sh}
 
+outcome:
+  figures:
+    - name: finished steps
+      value: "stat:worker_jobs_total_per_second{outcome=done}"
+      unit: /s
+      window: 1s
+      for: 4s
+      bad_if: "== 0"
+      bad: "no step has finished for {time}"
+      good: "steps finish at {value}"
+    - name: doubt of the median
+      value: "stat:bucket_width{p=50}"
+      unit: characters
+      bad_if: "> 20"
+      bad: "the median may be off by {value}"
+
 views:
   - name: tree
     title: map and merge steps by run
@@ -151,7 +167,7 @@ views:
       - {value: "stat:reduce_*steps{state=done}", run: "{run}", row: &level "{level} {step}", key: &step "{level}-{first}", part: done}
       - {value: "stat:reduce_*steps{state=due}", run: "{run}", row: *level, key: *step, part: to do}
       - {value: "stat:reduce_*steps{state=blocked}", run: "{run}", row: *level, key: *step, part: blocked}
-    tones: {done: good, to do: warn, blocked: idle}
+    tones: {done: good, to do: cyan, blocked: idle}
   - name: histogram
     title: verses by length
     widget: levels

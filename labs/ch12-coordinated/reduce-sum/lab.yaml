@@ -97,6 +97,22 @@ variants:
     about: each merge weights the two means by their numbers of verses
     files: {sum.sh: sum_weighted.sh}
 
+outcome:
+  figures:
+    - name: finished steps
+      value: "stat:worker_jobs_total_per_second{outcome=done}"
+      unit: /s
+      window: 1s
+      for: 4s
+      bad_if: "== 0"
+      bad: "no step has finished for {time}"
+      good: "steps finish at {value}"
+    - name: error of the mean
+      value: "stat:from_means{word=begat} - stat:from_sums{word=begat}"
+      unit: words
+      bad_if: "> 0.5"
+      bad: "the mean is off by {value} words"
+
 views:
   - name: tree
     title: map and merge steps by run
@@ -106,7 +122,7 @@ views:
       - {value: "stat:reduce_*steps{state=done}", run: "{run}", row: &level "{level} {step}", key: &step "{level}-{first}", part: done}
       - {value: "stat:reduce_*steps{state=due}", run: "{run}", row: *level, key: *step, part: to do}
       - {value: "stat:reduce_*steps{state=blocked}", run: "{run}", row: *level, key: *step, part: blocked}
-    tones: {done: good, to do: warn, blocked: idle}
+    tones: {done: good, to do: cyan, blocked: idle}
   - name: means
     title: mean verse length by method
     widget: levels

@@ -192,6 +192,18 @@ variants:
     about: an alert if a service uses up its error budget too fast, and one if the shop cannot be reached
     files: {rules.yml: rules-budget.yml}
 
+outcome:
+  figures:
+    - name: unreported outage
+      value: "stat:pager_down{target=payments} - stat:pager_firing"
+      bad_if: "> 0.5"
+      bad: "payments fail, no alert for {time}"
+    - name: false alarms
+      value: "increase(stat:pager_false_alarms{node=pager})"
+      unit: alarms
+      bad_if: "> 0"
+      bad: "{value} {alarm was|alarms were} false"
+
 views:
   - name: pager
     title: outages and alerts

@@ -131,6 +131,15 @@ variants:
     about: each shard is on two servers
     compose: compose.copies.yaml
 
+outcome:
+  figures:
+    - name: wrong verses
+      value: "stat:missed_percent{node=answers}"
+      unit: of 100
+      bad_if: "> 10"
+      bad: "{value} of 100 users get a wrong verse"
+      good: users find their verse
+
 views:
   - name: found
     title: shards, responses and recall

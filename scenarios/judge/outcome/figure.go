@@ -18,6 +18,10 @@ const (
 	averageWindow  = 3 * time.Second
 )
 
+// maxGap is the longest time between two Snapshots over which a rise still counts. After a longer one, nobody knows
+// when it has happened.
+const maxGap = 5 * time.Second
+
 // Figure is one declared measurement over time.
 type Figure struct {
 	// Name is short enough for the row of a chart. Unit is that of numfmt.WithUnit.
@@ -65,6 +69,10 @@ func newFigure(d format.OutcomeFigure) *Figure {
 }
 
 func (f *Figure) add(s telemetry.Snapshot) {
+	if s.Time.Sub(f.now).Abs() > maxGap {
+		f.forget()
+	}
+
 	value := f.measure(s)
 	state := Good
 	switch {
@@ -72,9 +80,6 @@ func (f *Figure) add(s telemetry.Snapshot) {
 		state, f.since = Unmeasured, time.Time{}
 	case !f.bound.MetBy(value):
 		f.since = time.Time{}
-		if len(s.Faults) == 0 {
-			f.before.add(s.Time, value)
-		}
 	default:
 		if f.since.IsZero() {
 			f.since = s.Time
@@ -83,11 +88,16 @@ func (f *Figure) add(s telemetry.Snapshot) {
 			state = Bad
 		}
 	}
+	f.before.add(s.Time, value, state == Good && f.since.IsZero() && len(s.Faults) == 0)
 	f.now, f.values, f.states = s.Time, push(f.values, value), push(f.states, state)
 }
 
 func (f *Figure) skip() {
 	f.values, f.states = push(f.values, math.NaN()), push(f.states, Unmeasured)
+	f.forget()
+}
+
+func (f *Figure) forget() {
 	f.recent, f.since = nil, time.Time{}
 	f.value.forget()
 	f.total.forget()
@@ -157,21 +167,24 @@ func (f *Figure) Text() string {
 
 func (f *Figure) current() float64 { return f.values[len(f.values)-1] }
 
-// baseline is a value from before any trouble. It lags by a few seconds, because trouble is noticed after it begins.
+// baseline is a value from a calm time. It lags by a few seconds, because trouble is noticed after it begins, and a
+// single good moment is no calm time.
 type baseline struct {
-	value, next float64
-	known       bool
-	nextAt      time.Time
+	value float64
+	known bool
+
+	next   float64
+	nextAt time.Time // zero after trouble
 }
 
-func (b *baseline) add(at time.Time, value float64) {
+func (b *baseline) add(at time.Time, value float64, calm bool) {
 	const lag = 3 * time.Second
-	switch age := at.Sub(b.nextAt); {
-	case !b.known:
-		*b = baseline{value: value, next: value, known: true, nextAt: at}
-	case age > 2*lag: // next is from the beginning of the last trouble
+	switch {
+	case !calm:
+		b.nextAt = time.Time{}
+	case b.nextAt.IsZero():
 		b.next, b.nextAt = value, at
-	case age >= lag:
-		b.value, b.next, b.nextAt = b.next, value, at
+	case at.Sub(b.nextAt) >= lag:
+		*b = baseline{value: b.next, known: true, next: value, nextAt: at}
 	}
 }

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/series"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/scenarios/diagram"
 )
 
 // meter reads one metric from consecutive Snapshots.
@@ -18,6 +20,10 @@ type meter struct {
 	highest bool
 	// known has the last amount that each node or workload has reported, until it leaves the lab.
 	known map[string]float64
+	// silent means that the metric is missing because a node that has reported it does not respond.
+	silent bool
+	// family is the metric without its filters on labels, which have no value before they first occur.
+	family *series.Query
 }
 
 // newMeter returns nil if the text is not a metric.
@@ -26,7 +32,16 @@ func newMeter(text string, highest bool) *meter {
 	if err != nil {
 		return nil
 	}
-	return &meter{OutcomeMetric: measure, highest: highest, known: map[string]float64{}}
+
+	m := &meter{OutcomeMetric: measure, highest: highest, known: map[string]float64{}}
+	name, _, _ := strings.Cut(text, "{")
+	choosesNodes := func(f series.Filter) bool { return f.Label == "node" || f.Label == "service" }
+	if strings.HasPrefix(name, "stat:") && !slices.ContainsFunc(measure.Filters(), choosesNodes) {
+		if family, err := series.Parse(name); err == nil && !strings.Contains(text, " - ") {
+			m.family = &family
+		}
+	}
+	return m
 }
 
 func (m *meter) forget() {
@@ -45,9 +60,11 @@ func (m *meter) read(s telemetry.Snapshot) (amount float64, measured bool) {
 	for _, p := range m.Read(s) {
 		amounts[cmp.Or(p.Labels["node"], p.Labels["workload"])] += p.Value
 	}
-	complete := m.fillIn(s, amounts)
+	complete, absent := m.fillIn(s, amounts)
 	if len(amounts) == 0 {
 		_, measured = m.Sum(s)
+		measured = measured || (m.family != nil && len(m.family.Read(s)) > 0)
+		m.silent = absent && !measured
 		return 0, measured
 	}
 
@@ -63,7 +80,8 @@ func (m *meter) read(s telemetry.Snapshot) (amount float64, measured bool) {
 		}
 	}
 	maps.Copy(m.known, amounts)
-	return amount, complete || m.highest
+	m.silent = !complete && !m.highest
+	return amount, !m.silent
 }
 
 // rise returns by how much a running total has risen. One that has fallen belongs to a restarted node, which may have
@@ -76,29 +94,31 @@ func (m *meter) rise(source string, total float64) float64 {
 	return max(total-before, 0)
 }
 
-// fillIn adds the nodes that have reported before, and do not now. It reports false if one of them is running, because
-// the sum then lacks a part.
-func (m *meter) fillIn(s telemetry.Snapshot, amounts map[string]float64) (complete bool) {
+// fillIn adds the nodes that have reported before, and do not now. absent reports whether one of them remains unknown.
+// complete is false if such a node is running, because the sum then lacks a part.
+func (m *meter) fillIn(s telemetry.Snapshot, amounts map[string]float64) (complete, absent bool) {
 	complete = true
 	for source, before := range m.known {
 		if _, reports := amounts[source]; reports {
 			continue
 		}
 
-		switch i := slices.IndexFunc(s.Nodes, func(n telemetry.Node) bool { return n.Name == source }); {
+		nodes := diagram.WithMissing(s).Nodes
+		switch i := slices.IndexFunc(nodes, func(n telemetry.Node) bool { return n.Name == source }); {
 		case i < 0:
 			delete(m.known, source)
-		case len(s.Nodes[i].Stats) > 0: // it reports, and has none of these
+		case len(nodes[i].Stats) > 0: // it reports, and has none of these
 			amounts[source] = 0
-		case s.Nodes[i].Phase == engine.PhasePaused && m.Compares(): // it cannot have left its state
+		case nodes[i].Phase == engine.PhasePaused && m.Compares(): // it cannot have left its state
 			amounts[source] = before
-		case s.Nodes[i].Phase == engine.PhaseRunning:
-			complete = false
-		case s.Nodes[i].Phase != engine.PhasePaused:
-			delete(m.known, source)
+		default:
+			absent = true
+			if nodes[i].Phase == engine.PhaseRunning && nodes[i].Health != telemetry.HealthStarting {
+				complete = false
+			}
 		}
 	}
-	return complete
+	return complete, absent
 }
 
 func steadied(all []telemetry.Traffic) []telemetry.Traffic {

@@ -5,6 +5,7 @@
 //	t.Add(snapshot)                // each one, in order
 //	t.State()                      // Unmeasured, Good, Degraded or Bad; t.States(n) has the last n
 //	t.Counts("greedy")             // whether a workload's requests are those of users
+//	t.Statements(), t.Change()     // the words for it, and what was last done to the lab
 //	for _, f := range t.Figures() {  // none for the default outcome
 //		f.Name, f.Unit, f.Text()   // "billed twice", "orders", "12 orders" or "not measured"
 //		limit, ok := f.Limit()     // the line across its chart
@@ -48,6 +49,7 @@ type Tracker struct {
 	declared format.Outcome
 	figures  []*Figure
 	users    users
+	changes  changes
 	states   []State
 	slow     []bool
 }
@@ -90,6 +92,7 @@ func (t *Tracker) Add(s telemetry.Snapshot) {
 		state = Unmeasured
 	}
 	t.states, t.slow = push(t.states, state), push(t.slow, t.users.now.slow.now > 0)
+	t.changes.add(s, state.Troubled())
 }
 
 // Skip adds a point without measurements, for a time in which the lab was not watched.
@@ -98,6 +101,7 @@ func (t *Tracker) Skip() {
 		f.skip()
 	}
 	t.states, t.slow = push(t.states, Unmeasured), push(t.slow, false)
+	t.changes = changes{}
 }
 
 // State returns the worst state of the requests and the figures. It is only Good if all of them are measured.
@@ -114,6 +118,9 @@ func (t *Tracker) Figures() []*Figure { return t.figures }
 
 // Requests returns how the requests of users fare.
 func (t *Tracker) Requests() Requests { return t.users.now }
+
+// Change returns the latest change, for as long as it is Recent or the trouble of that time lasts.
+func (t *Tracker) Change() Change { return t.changes.latest }
 
 // Counts reports whether the requests of a workload are those of users.
 func (t *Tracker) Counts(workload string) bool { return !slices.Contains(t.declared.Ignore, workload) }

@@ -23,7 +23,9 @@ type Requests struct {
 
 	workloads []string // those that count
 	partial   bool     // others are running too
+	failing   []string // those with errors
 	stalled   []string // those that get no response
+	open      int      // requests
 	waiting   int      // the open requests of the workloads that have far more than usual
 	slow      slowdown
 	unsent    float64 // per second, for lack of a connection
@@ -48,7 +50,7 @@ type users struct {
 }
 
 func (u *users) add(s telemetry.Snapshot, counts func(workload string) bool) {
-	r := Requests{Unknown: len(s.Traffic) == 0 && series.TrafficUnmeasured(s), before: u.now.before}
+	r := Requests{Unknown: series.TrafficUnmeasured(s), before: u.now.before}
 	var succeeded float64
 	for _, t := range s.Traffic {
 		if !counts(t.Workload) {
@@ -58,6 +60,10 @@ func (u *users) add(s telemetry.Snapshot, counts func(workload string) bool) {
 
 		steady := t.Steadied()
 		r.workloads = append(r.workloads, t.Workload)
+		if steady.ErrorRate() > 0 {
+			r.failing = append(r.failing, t.Workload)
+		}
+		r.open += t.InFlight
 		r.Rate += steady.Achieved
 		succeeded += steady.Succeeded
 		r.P99 = max(r.P99, steady.Latency.P99)
@@ -68,9 +74,7 @@ func (u *users) add(s telemetry.Snapshot, counts func(workload string) bool) {
 	r.Failed = telemetry.Traffic{Achieved: r.Rate, Succeeded: succeeded}.ErrorRate()
 
 	r.State = r.judge()
-	if r.Rate > 0 && r.State != Bad && len(s.Faults) == 0 {
-		r.before.add(s.Time, r.Failed)
-	}
+	r.before.add(s.Time, r.Failed, r.Rate > 0 && r.State != Bad && len(s.Faults) == 0)
 	maps.DeleteFunc(u.usual, func(_ string, old *usual) bool { return s.Time.Sub(old.seen) > acceptAfter })
 	u.now = r
 }

@@ -54,11 +54,15 @@ func (u *usual) learn(s telemetry.Snapshot, t telemetry.Traffic, slow bool) {
 
 // slowdown returns the zero value unless the workload is much slower than usual.
 func (u *usual) slowdown(t telemetry.Traffic) slowdown {
-	switch l := t.Latency; {
-	case u.watched < minWatched:
+	// The p99 of a few requests is the slowest one, which proves nothing.
+	const minCount, fewRequests, enoughForP99 = 3, 10, 200
+	l, slowTail := t.Latency, max(slowFactor*u.p99, u.p99+minP99Rise)
+	hasTail := l.Count >= enoughForP99 || (l.Count > fewRequests && l.P90 > slowTail)
+	switch {
+	case u.watched < minWatched || l.Count < minCount:
 	case l.P50 > max(slowFactor*u.p50, u.p50+minP50Rise, u.p99):
 		return slowdown{workload: t.Workload, median: true, now: l.P50, before: u.p50}
-	case l.P99 > max(slowFactor*u.p99, u.p99+minP99Rise):
+	case hasTail && l.P99 > slowTail:
 		return slowdown{workload: t.Workload, now: l.P99, before: u.p99}
 	}
 	return slowdown{}

@@ -1,8 +1,9 @@
-// Package bar draws the lines around a page: the header with the lab's main figures, and the footer with the keys.
+// Package bar draws the lines around a page: the header with the lab's story, and the footer with the keys.
 package bar
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -24,10 +25,14 @@ type Bars struct {
 	Keys keymap.Map
 }
 
-// headlineWidth is the number of columns that the timeline leaves to the start of the header.
-const headlineWidth = 78
+// The widths from which the header has the position in a recording with its time, and the clock with the program's
+// name. They do not depend on the story, so that nothing moves when it changes.
+const (
+	positionWidth = 120
+	fullWidth     = 160
+)
 
-// DrawHeader draws the lab's name, its main figures, and whether they are live.
+// DrawHeader draws the lab's name, its story, and whether that is live.
 func (b Bars) DrawHeader(r cell.Region) {
 	f, paper := b.Lab.Feed, cell.Banner
 	if f.Paused() {
@@ -35,157 +40,161 @@ func (b Bars) DrawHeader(r cell.Region) {
 	}
 	r.Fill(0, 0, r.W, 1, paper)
 
-	// In a narrow header, the variant, the figures and their period replace the clock and the program's name.
-	right, ink := b.state()
-	narrow := r.W < page.AllTabsWidth
-	if narrow && strings.HasSuffix(right, liveState) {
-		right = liveState
+	position := 0
+	if (f.Paused() || f.Recorded()) && r.W >= positionWidth {
+		const minLength, maxLength = 10, 40
+		position = min(minLength+(r.W-positionWidth)/4, maxLength)
 	}
-	crowded := narrow && (b.Lab.Design.Name() != "" || b.losesFigures(r.W-cell.Width(right)))
-	r.Right(r.W-1, 0, right, cell.In(ink).On(paper).With(cell.Bold), r.W/2)
 
-	end := r.W - 1 - cell.Width(right) - 2
-	if f.Paused() || f.Recorded() {
-		if width := min(end-headlineWidth-1, 40); width >= 10 {
-			b.drawTimeline(r.Sub(end-width, 0, width, 1))
-			end -= width + 1
-		} else {
-			end = min(end, headlineWidth)
-		}
+	left, state := b.arrange(r.W, position)
+	end := r.W - 1
+	if state.Text != "" {
+		end -= r.Right(end, 0, state.Text, state.Style().On(paper), r.W/2) + gap
+	}
+	if position > 0 {
+		b.drawTimeline(r.Sub(end-position, 0, position, 1))
+		end -= position + 1
 	}
 
 	x := 1
-	for _, p := range b.title(crowded) {
+	for _, p := range left {
 		x += r.Text(x, 0, p.Text, p.Style().On(paper), end-x)
-	}
-	if b.hasHeadline() {
-		b.drawHeadline(r, x+2, end, paper)
 	}
 }
 
-// title returns the names of the program, the lab and its design.
-func (b Bars) title(crowded bool) styled.Row {
+// gap is the number of columns between the parts of the header.
+const gap = 2
+
+// arrange returns the two ends of a header, without the columns of the position. To keep the action and its result, it
+// gives up the details of the state, the design and the lab's name, in this order.
+func (b Bars) arrange(width, position int) (left styled.Row, right styled.Piece) {
+	type layout struct {
+		title styled.Row
+		story story
+		state string
+	}
+
+	whole, state := b.story(), b.state(width)
+	name, design := b.title(width >= fullWidth)
+	title := slices.Concat(name, design)
+	layouts := []layout{{title, whole, state.full}, {title, whole, state.brief}, {name, whole, state.brief}}
+	if whole.troubled || whole.action.ink == cell.Warn {
+		layouts = append(layouts, layout{nil, whole, state.brief})
+	}
+	layouts = append(layouts, layout{title, whole.essence(), state.brief}, layout{name, whole.essence(), state.brief})
+	if whole.troubled {
+		layouts = append(layouts, layout{nil, whole.essence(), state.brief})
+	} else {
+		layouts = append(layouts, layout{title, story{}, state.full}, layout{title, story{}, state.brief})
+	}
+
+	for _, l := range layouts {
+		left, right = slices.Clone(l.title), styled.Bold(l.state, state.ink)
+		if len(left) > 0 {
+			left = append(left, styled.Text(strings.Repeat(" ", gap), cell.Dim))
+		}
+
+		room := width - 2 - left.Width() - position - min(position, 1)
+		if l.state != "" {
+			room -= cell.Width(l.state) + gap
+		}
+		told, fits := l.story.within(room)
+		left = append(left, told...)
+		if fits {
+			break
+		}
+	}
+	return left, right
+}
+
+// title returns the name of the lab or of the page, and that of the design.
+func (b Bars) title(withProgram bool) (name, design styled.Row) {
 	program := styled.Bold("ddsctl", cell.Accent)
 	switch l := b.Lab.Lesson(); {
 	case b.Status.Title != "":
-		return styled.Row{program, styled.Text("  "+b.Status.Title, cell.Dim)}
+		return styled.Row{program, styled.Text("  "+b.Status.Title, cell.Dim)}, nil
 	case b.Lab.Absent && l != nil && (l.Workbench != nil || l.OnCall):
-		return styled.Row{program}
+		return styled.Row{program}, nil
 	case b.Lab.Absent:
-		return styled.Row{program, styled.Text(" learn", cell.Dim)}
+		return styled.Row{program, styled.Text(" learn", cell.Dim)}, nil
 	}
 
-	var title styled.Row
-	if !crowded {
-		title = styled.Row{program, styled.Text(" ▸ ", cell.Faint)}
+	if withProgram {
+		name = styled.Row{program, styled.Text(" ▸ ", cell.Faint)}
 	}
-	title = append(title, styled.Bold(b.Lab.Project(), cell.Title))
-	if design := b.Lab.Design.Name(); design != "" && !b.Status.Card {
-		title = append(title, styled.Bold(" ["+design+"]", cell.Warn))
+	name = append(name, styled.Bold(b.Lab.Project(), cell.Accent))
+	if variant := b.Lab.Design.Name(); variant != "" && !b.Status.Card {
+		design = styled.Row{styled.Bold(" ["+variant+"]", cell.Title)}
 	}
-	return title
+	return name, design
 }
-
-// hasHeadline reports whether the header has figures. Those of a result card cover other seconds.
-func (b Bars) hasHeadline() bool { return !b.Lab.Absent && !b.Status.Card }
-
-// drawHeadline draws as many figures as fit between two columns.
-func (b Bars) drawHeadline(r cell.Region, x, end int, paper cell.Ink) {
-	pieces := b.headline(true)
-	if x+pieces.Width() > end {
-		pieces = b.headline(false)
-	}
-
-	for i, p := range pieces {
-		need := cell.Width(p.Text)
-		if strings.HasSuffix(p.Text, " ") && i+1 < len(pieces) { // keep a label together with its value
-			need += cell.Width(pieces[i+1].Text)
-		}
-		if x+need > end {
-			return
-		}
-		x += r.Text(x, 0, p.Text, p.Style().On(paper), end-x)
-	}
-}
-
-// usualHeadline is the width of the usual figures with their period. The actual one changes too often to decide on the
-// header's layout.
-const usualHeadline = 47
-
-// losesFigures reports whether the usual figures, or a red or yellow one, would not fit into a width, after the names
-// of the program and the lab.
-func (b Bars) losesFigures(width int) bool {
-	if !b.hasHeadline() {
-		return false
-	}
-
-	const gaps = 6 // at both ends of the header, and around the headline
-	x := gaps + cell.Width("ddsctl ▸ "+b.Lab.Project())
-	if len(b.Lab.Feed.Snapshot.Traffic) > 0 && !b.Status.NoFigures && x+usualHeadline > width {
-		return true
-	}
-
-	for _, p := range b.headline(false) {
-		x += cell.Width(p.Text)
-		if x > width && (p.Ink == cell.Bad || p.Ink == cell.Warn) {
-			return true
-		}
-	}
-	return false
-}
-
-const liveState = "● live"
 
 // stale is the time without new data after which the header shows a warning.
 const stale = 4 * time.Second
 
-// state returns the text at the right end of the header, which shows whether the data is live.
-func (b Bars) state() (string, cell.Ink) {
-	f, clock := b.Lab.Feed, b.Screen.Now().Format("15:04:05")
-	switch {
-	case b.Status.Card && b.Lab.AtResult():
-		return "‖ replay held", cell.Warn
-	case b.Status.Card:
-		return "‖ result", cell.Warn
-	case b.Lab.Absent:
-		return clock, cell.Dim
-	case b.Lab.Trials.Recorded() && f.Paused():
-		return "‖ recording", cell.Warn
-	case b.Lab.Trials.Recorded():
-		return "▸ recording", cell.Info
-	case f.Paused():
-		return b.pausedAt(), cell.Warn
-	case f.Lost() != nil:
-		return "✗ connection lost, retrying", cell.Bad
-	case f.Ended() && f.Session.Replay:
-		return "■ end of recording", cell.Warn
-	case f.Ended():
-		return "■ lab stopped", cell.Warn
-	case f.Session.Replay:
-		return "▸ replay " + f.Snapshot.Time.Format("15:04:05"), cell.Info
-	case f.Seen().IsZero():
-		return "◐ waiting", cell.Warn
-	case f.Snapshot.EngineLost() != "":
-		return "✗ engine unreachable, retrying", cell.Bad
+// outdated reports whether the last Snapshot of a live lab may no longer be true.
+func (b Bars) outdated() bool {
+	f := b.Lab.Feed
+	if f.Paused() || f.Session.Replay {
+		return false
 	}
-
-	if age := b.Screen.Now().Sub(f.Seen()); age > stale {
-		return "◐ data is " + numfmt.Duration(age) + " old", cell.Warn
-	}
-	if series.LinksUnmeasured(f.Snapshot) {
-		return "◐ links not measured", cell.Warn
-	}
-	return clock + " " + liveState, cell.Good
+	return f.Lost() != nil || b.Screen.Now().Sub(f.Seen()) > stale
 }
 
-// pausedAt describes the time on display while it is paused.
-func (b Bars) pausedAt() string {
+// state is the text at the right end of the header, which shows whether the data is live.
+type state struct {
+	full, brief string
+	ink         cell.Ink
+}
+
+func (b Bars) state(width int) state {
+	f, clock := b.Lab.Feed, b.Screen.Now().Format("15:04:05")
+	same := func(text string, ink cell.Ink) state { return state{text, text, ink} }
+	switch {
+	case b.Status.Card && b.Lab.AtResult():
+		return same("‖ replay held", cell.Warn)
+	case b.Status.Card:
+		return same("‖ result", cell.Warn)
+	case b.Lab.Absent:
+		return same(clock, cell.Dim)
+	case b.Lab.Trials.Recorded() && f.Paused():
+		return state{"‖ recording", "‖", cell.Warn}
+	case b.Lab.Trials.Recorded():
+		return state{"▸ recording", "▸", cell.Info}
+	case f.Paused():
+		return b.paused()
+	case f.Lost() != nil:
+		return same("✗ connection lost, retrying", cell.Bad)
+	case f.Ended() && f.Session.Replay:
+		return state{"■ end of recording", "■ end", cell.Warn}
+	case f.Ended():
+		return same("■ lab stopped", cell.Warn)
+	case f.Session.Replay && width >= positionWidth:
+		return state{"▸ replay " + f.Snapshot.Time.Format("15:04:05"), "▸ replay", cell.Info}
+	case f.Session.Replay:
+		return state{"▸ replay", "▸", cell.Info}
+	case f.Seen().IsZero():
+		return same("◐ waiting", cell.Warn)
+	case f.Snapshot.EngineLost() != "":
+		return state{"✗ engine unreachable, retrying", "✗ engine unreachable", cell.Bad}
+	case b.outdated():
+		return same("◐ data is "+numfmt.Duration(b.Screen.Now().Sub(f.Seen()))+" old", cell.Warn)
+	case series.LinksUnmeasured(f.Snapshot):
+		return same("◐ links not measured", cell.Warn)
+	case width >= fullWidth: // the colour of a live lab is quiet, because it tells nothing about its health
+		return state{clock + " ● live", "● live", cell.Dim}
+	}
+	return state{"● live", "", cell.Dim}
+}
+
+// paused describes the time on display while it is paused.
+func (b Bars) paused() state {
 	f := b.Lab.Feed
 	clock := f.Snapshot.Time.Format("15:04:05.0")
 	if f.Session.Replay {
-		return "‖ replay at " + clock
+		return state{"‖ replay at " + clock, "‖ replay", cell.Warn}
 	}
-	return "‖ PAST " + clock + ", " + numfmt.Duration(max(b.Screen.Now().Sub(f.Snapshot.Time), 0)) + " ago"
+	return state{"‖ PAST " + clock + "," + ago(b.Screen.Now(), f.Snapshot.Time), "‖ PAST", cell.Warn}
 }
 
 // drawTimeline draws the timeline as a line, with its faults and the moment on display.

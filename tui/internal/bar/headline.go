@@ -1,132 +1,147 @@
 package bar
 
 import (
-	"fmt"
 	"slices"
-	"strings"
-	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
-	"github.com/ddsctl/ddsctl/lib/numfmt"
-	"github.com/ddsctl/ddsctl/lib/plural"
-	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	drawn "github.com/ddsctl/ddsctl/scenarios/diagram"
-	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
+	"github.com/ddsctl/ddsctl/scenarios/judge/outcome"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
 )
 
-// headline summarizes the lab: nodes, faults, outcome and traffic. Without words, only symbols say what is counted.
-func (b Bars) headline(words bool) styled.Row {
+// length selects one of the forms of a sentence.
+type length int
+
+const (
+	long length = iota
+	usual
+	short
+	omitted
+)
+
+// sentence is a part of the top line in each length. The zero value is empty.
+type sentence struct {
+	ink   cell.Ink
+	forms [omitted]string
+}
+
+func plain(ink cell.Ink, text string) sentence { return sentence{ink, [...]string{text, text, text}} }
+
+// story is what was done to the lab, and how its users fare. It puts the two side by side, and claims no cause.
+type story struct {
+	action   sentence
+	results  []sentence // the most important one first
+	troubled bool
+	period   string // that the figures of requests cover
+}
+
+// story returns as much as the header may tell.
+func (b Bars) story() (s story) {
 	f := b.Lab.Feed
-	if f.Ended() && !f.Session.Replay && !f.Paused() { // the figures of a lab that no longer runs
-		return nil
-	}
-
-	ready, trouble, rest, _ := f.Memory.Summary()
-	var out styled.Row
-	count := func(symbol string, n int, word string, ink cell.Ink) {
-		out = append(out, styled.Bold(fmt.Sprintf("%s %d", symbol, n), ink))
-		if words {
-			out = append(out, styled.Text(" "+word, cell.Dim))
-		}
-	}
-	count(" ●", ready, "up", cell.Good)
-	if trouble > 0 {
-		count("  ✗", trouble, "failed", cell.Bad)
-	}
-	if rest > 0 {
-		count("  ◐", rest, "not ready", cell.Warn)
-	}
-	if n := len(f.Snapshot.Faults); n > 0 {
-		count("  ↯", n, plural.Noun(n, "fault"), cell.Bad)
-	}
-	if b.Status.NoFigures {
-		return out
-	}
-
-	// A narrow header loses its end, so bad news comes first.
-	traffic := f.Snapshot.Traffic
-	rate, failures, healthy := requestPieces(traffic)
-	result, latency := b.outcomePieces(), latencyPieces(traffic, f.Period)
+	isOver := f.Ended() && !f.Session.Replay && !f.Paused()
 	switch {
-	case len(result) == 0:
-		return slices.Concat(out, rate, failures, latency)
-	case healthy:
-		return slices.Concat(out, result, rate, failures, latency)
+	case b.Lab.Absent || b.Status.Card || isOver || f.Seen().IsZero(): // a card's figures cover other seconds
+		return s
+	case b.outdated():
+		return story{results: []sentence{plain(cell.Warn, capitalized(outcome.NotMeasured))}}
 	}
-	return slices.Concat(out, failures, result, rate, latency)
+
+	s.action = b.action()
+	if b.Status.NoFigures {
+		return s
+	}
+
+	statements := b.statements()
+	for _, one := range statements {
+		s.results = append(s.results, sentence{styled.OutcomeInk(one.State), [...]string{
+			capitalized(one.Long), capitalized(one.Usual), capitalized(one.Short),
+		}})
+	}
+
+	s.troubled = statements[0].State.Troubled()
+	requests := f.Outcome.Requests()
+	if f.Period > 0 && requests.Rate > 0 && statements[len(statements)-1] == requests.Statement() {
+		s.period = "(" + styled.Period(f.Period) + ")"
+	}
+	return s
 }
 
-func labelled(label, value string, ink cell.Ink) styled.Row {
-	return styled.Row{styled.Text("  "+label+" ", cell.Dim), styled.Bold(value, ink)}
+// statements returns at least one fact about the outcome.
+func (b Bars) statements() []outcome.Statement {
+	if b.Lab.ViewsWithheld() { // like a view, a declared figure could give an answer away
+		return []outcome.Statement{b.Lab.Feed.Outcome.Requests().Statement()}
+	}
+	return b.Lab.Feed.Outcome.Statements()
 }
 
-// outcomePieces returns the result of a lab with a queue or a lock. Like a view, it could give an answer away.
-func (b Bars) outcomePieces() (out styled.Row) {
-	if b.Lab.ViewsWithheld() {
-		return nil
-	}
+// wording is the lengths of the action, of the first result, and of the other results.
+type wording struct{ action, first, others length }
 
-	for _, f := range b.Lab.Feed.Outcome.Figures() {
-		out = append(out, labelled(f.Name, f.Text(), styled.OutcomeInk(f.State()))...)
-	}
-	return out
+// wordings are the ways to tell a story with its action and its first result, the fullest one first.
+var wordings = []wording{
+	{long, long, long}, {long, usual, usual}, {long, usual, short}, {usual, usual, short}, {long, usual, omitted},
+	{usual, usual, omitted}, {usual, short, omitted}, {short, usual, omitted}, {short, short, omitted},
 }
 
-// requestPieces returns the rate and the failures of all workloads together.
-func requestPieces(all []telemetry.Traffic) (rate, failures styled.Row, healthy bool) {
-	if len(all) == 0 {
-		return nil, nil, true
-	}
-
-	var sum telemetry.Traffic
-	var unsent float64
-	var stalled []string
-	limited := false
-	for _, t := range all {
-		if drawn.Stalled(t) {
-			stalled = append(stalled, t.Workload)
+// within returns the fullest wording that fits into a width. It returns the shortest one and false if none does.
+func (s story) within(width int) (row styled.Row, fits bool) {
+	for _, w := range wordings {
+		if row = s.told(w); row.Width() > width {
+			continue
 		}
-		t = t.Steadied()
-		sum.Achieved += t.Achieved
-		sum.Succeeded += t.Succeeded
-		limited = limited || t.AtClientLimit()
-		unsent += symptom.Unsent(t) - t.Dropped
-	}
-	rate = styled.Row{styled.Bold("   "+numfmt.Rate(sum.Achieved), cell.First)}
 
-	if len(stalled) > 0 {
-		who := styled.Text(" for "+strings.Join(stalled, ", "), cell.Bad)
-		return rate, styled.Row{styled.Bold("  no answer", cell.Bad), who}, false
+		showsRequests := w.others != omitted || len(s.results) == 1
+		period := styled.Text(" "+s.period, cell.Dim)
+		if s.period != "" && showsRequests && row.Width()+cell.Width(period.Text) <= width {
+			row = append(row, period)
+		}
+		return row, true
 	}
-
-	share := sum.ErrorRate()
-	failures = labelled("errors", numfmt.Percent(share), styled.ErrorInk(share))
-	if limited {
-		return rate, append(failures, styled.Text(" ("+telemetry.ClientLimit+")", cell.Warn)), false
-	}
-	if unsent > sum.Achieved/100 { // these errors are on no link
-		failures = append(failures, styled.Text(" ("+numfmt.Percent(unsent/sum.Achieved)+" unsent)", cell.Warn))
-	}
-	return rate, failures, share == 0
+	return row, false
 }
 
-// latencyPieces returns the p99 of the slowest workload, and the period of all figures.
-func latencyPieces(all []telemetry.Traffic, period time.Duration) (out styled.Row) {
-	var p99 float64
-	for _, t := range all {
-		p99 = max(p99, t.Steadied().Latency.P99)
+func (s story) told(w wording) (row styled.Row) {
+	add := func(one sentence, l length) {
+		if l == omitted || one.forms[l] == "" {
+			return
+		}
+		if last := len(row) - 1; last >= 0 {
+			row[last].Text += ". "
+		}
+
+		piece := styled.Text(cell.Sanitize(one.forms[l]), one.ink)
+		if slices.Contains([]cell.Ink{cell.Bad, cell.Warn}, one.ink) {
+			piece.Attr = cell.Bold
+		}
+		row = append(row, piece)
 	}
 
-	if p99 > 0 {
-		text := numfmt.Seconds(p99)
-		if len(all) > 1 {
-			text = "≤" + text
+	add(s.action, w.action)
+	for i, result := range s.results {
+		if i == 0 {
+			add(result, w.first)
+		} else {
+			add(result, w.others)
 		}
-		out = labelled("p99", text, cell.Third)
 	}
-	if period > 0 && slices.ContainsFunc(all, func(t telemetry.Traffic) bool { return t.Steady != nil }) {
-		out = append(out, styled.Text("  "+styled.Period(period), cell.Dim))
+	return row
+}
+
+// essence returns the story with only one sentence: the trouble of its users, or else its action.
+func (s story) essence() story {
+	if s.troubled || s.action == (sentence{}) {
+		s.action = sentence{}
+	} else {
+		s.results, s.period = nil, ""
 	}
-	return out
+	return s
+}
+
+func capitalized(text string) string {
+	first, size := utf8.DecodeRuneInString(text)
+	if size == 0 {
+		return ""
+	}
+	return string(unicode.ToUpper(first)) + text[size:]
 }

@@ -192,6 +192,16 @@ func (d *Design) Shown() trylist.Setup {
 	return d.Setup
 }
 
+// Switched returns when the design on display has replaced another one, or the zero time.
+func (d *Design) Switched() (at time.Time) {
+	for _, past := range d.earlier {
+		if !past.until.After(d.feed.Snapshot.Time) {
+			at = past.until
+		}
+	}
+	return at
+}
+
 // Duplicate returns a function that gives this design and its past to the lab of an animation.
 func (d *Design) Duplicate() func(*Design) {
 	setup, controls, earlier := d.Setup, d.controls, slices.Clone(d.earlier)

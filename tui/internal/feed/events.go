@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/pane"
@@ -92,11 +94,22 @@ func (f *Feed) Log(lines []pane.LogLine) {
 // addEvents adds the events of a Snapshot.
 func (f *Feed) addEvents(s telemetry.Snapshot) {
 	for _, e := range s.Events {
+		if isRoutineOfHelper(e, s) {
+			continue
+		}
 		if !f.Session.Replay {
 			e.Time = e.Time.Local() // shown in local time; a recording keeps its own time
 		}
 		f.addSeen(e, s.Faults)
 	}
+}
+
+// isRoutineOfHelper reports whether an event only tells that one of ddsctl's own containers has come or gone.
+func isRoutineOfHelper(e telemetry.Event, s telemetry.Snapshot) bool {
+	isNodeOfLab := func(n telemetry.Node) bool { return n.Name == e.Node && n.Kind != engine.HelperClient }
+	hasItsName := e.Node == engine.HelperClient || e.Node == helper.ClientService
+	isClient := hasItsName && !slices.ContainsFunc(s.Nodes, isNodeOfLab)
+	return e.Severity == "info" && (e.Kind == "ddsctl" || (e.Kind == "container" && isClient))
 }
 
 // causeTime is how long after its effect a fault can be reported.
