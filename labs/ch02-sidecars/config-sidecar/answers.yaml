@@ -19,9 +19,9 @@ how-fast:
     low: A change has to be stored in etcd, written to the file, and read again. That takes some time.
     high: "You are counting on the next comparison. That is only a safeguard: the sidecar learns of a change in another way."
   explanation: |
-    A few milliseconds, if the machine is not busy. The watch reports each change as it happens, so nothing has to wait for the next poll. A sidecar
-    that polled every ten seconds would need five seconds on average, and nearly every poll would load the store only to learn that nothing had
-    changed. This sidecar also polls, every five seconds, but only as a safeguard.
+    About a hundredth of a second, and a few hundredths if the measurement runs on a busy machine. The watch reports each change as it happens, so
+    nothing has to wait for the next poll. A sidecar that polled every ten seconds would need five seconds on average, and nearly every poll would
+    load the store only to learn that nothing had changed. This sidecar also polls, every five seconds, but only as a safeguard.
 
 store-dies:
   solution: {number: 0}

@@ -194,6 +194,7 @@ lesson:
       text: Only the application was killed, but its sidecar, config-manager, died with it.
   - exercise: without-signals
     fixes: The application dies
+    problem: The sidecar shares the application's processes so that it can signal it. When the application is killed, the sidecar dies too, and later changes never arrive.
     experiment: dead-application
     conclusion: A sidecar that shares no processes with the application survives its death, so later changes still reach visitors.
     code: Notifying the application over HTTP

@@ -34,10 +34,10 @@ how-long:
     high: The sidecar has to see the commit only once, and nothing is built or restarted. On average, a push also falls halfway between two polls.
   explanation: |
     About half the polling interval, which is one second, plus a few tenths for the check itself, for fetching and unpacking the commit, and for
-    changing the link. If you halved the interval, a deployment would be half a second faster, but the repository would get twice as many requests,
-    nearly all of them for nothing. With a thousand sites that poll every two seconds, the repository answers 500 times a second that there is nothing
-    new. To get both speed and a low load, let the repository notify the sidecar (with a webhook after each push) and keep a slow poll in case a
-    notification is lost.
+    changing the link. The measurement averages only three pushes, so it can be a few tenths higher or lower. If you halved the interval, a deployment
+    would be half a second faster, but the repository would get twice as many requests, nearly all of them for nothing. With a thousand sites that
+    poll every two seconds, the repository answers 500 times a second that there is nothing new. To get both speed and a low load, let the repository
+    notify the sidecar (with a webhook after each push) and keep a slow poll in case a notification is lost.
 
 bad-commit:
   answer: b
@@ -56,9 +56,10 @@ what-the-check-misses:
     low: You trust the rollback. It happens only if the smoke test fails. Does that test touch the bug?
     high: The program runs once for each request, so an error on one page does not affect the others.
   explanation: |
-    A quarter. The sidecar tests `/`, which works, so it keeps the commit. An automatic rollback is only as good as the check that triggers it. Here it would
-    have been enough to test one page of each kind. But no check of this kind finds a bug that shows up only on the thousandth item, under load, or tomorrow.
-    To find those, watch the error rate of real visitors after each deployment.
+    About a quarter. Visitors choose their pages at random, so a measurement can be a few percentage points off. The sidecar tests `/`, which works,
+    so it keeps the commit. An automatic rollback is only as good as the check that triggers it. Here it would have been enough to test one page of
+    each kind. But no check of this kind finds a bug that shows up only on the thousandth item, under load, or tomorrow. To find those, watch the
+    error rate of real visitors after each deployment.
 
     Unlike with the last bad commit, the errors do not end.
 

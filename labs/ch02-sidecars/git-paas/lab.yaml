@@ -237,6 +237,7 @@ lesson:
       text: The revert has reached the site, and the errors have ended.
   - exercise: before-not-after
     fixes: what-the-check-misses
+    problem: The sidecar tests only the front page, and only after a commit is live. A commit that breaks the item pages stays, and visitors keep getting errors.
     experiment: subtle-bug
     conclusion: The broken commit is tested before it is deployed, so it never reaches a visitor.
     code: Deploy, test and roll back

@@ -223,6 +223,7 @@ lesson:
       text: "The certificate has expired: browsers refuse it, while scripts that never check it notice nothing."
   - exercise: rotate
     fixes: who-notices
+    problem: The certificate has expired, so every client that checks it refuses to connect.
     quantity: failed requests
     baseline: an expired certificate
     result: {check: 3, label: a new certificate, unit: "%", scale: 100, before: who-notices}

@@ -214,7 +214,7 @@ lesson:
     answered_by: A namespace of its own
   - show: A namespace of its own
     experiment: introspection
-    conclusion: Like cache, a topz in a namespace of its own sees only itself. As a sidecar, it sees the application's processes.
+    conclusion: In a PID namespace of its own, topz sees only itself. As a sidecar, it sees the application's processes.
     code: Joining a PID namespace
     view: processes
     nodes: [cache, topz]

@@ -18,7 +18,7 @@ timeout:
 
 breaker:
   solution:
-    about: After several failed payments, the ambassador rejects the next ones at once, so that no worker waits for them.
+    about: A payment times out after a second. After ten failures in a row, the ambassador rejects further payments at once, so that no worker waits for them.
     variant: breaker
   wrong:
     - about: very short timeouts, and no breaker
@@ -71,6 +71,7 @@ hasty:
     low: You count only the payments that fail by themselves. What happens to the good ones that arrive after each of them?
     high: The breaker does not stay open. The service passes its health checks, so payments flow again until the next one fails.
   explanation: |
-    About 55%, instead of 5%. At 15 payments per second, one fails every 1.3 seconds on average. Then the breaker rejects all payments for one to two
-    seconds, although 19 of 20 would succeed. So a breaker that opens too early causes the outage that it should prevent. It must tell a service that
-    is down from one that sometimes fails: by consecutive errors or by a high error rate.
+    About half, instead of 5%. The average is near 55%, but the breaker opens at random times, so one measurement can be well above or below that. At
+    15 payments per second, one fails every 1.3 seconds on average. Then the breaker rejects all payments for one to two seconds, although 19 of 20
+    would succeed. So a breaker that opens too early causes the outage that it should prevent. It must tell a service that is down from one that
+    sometimes fails: by consecutive errors or by a high error rate.

@@ -182,6 +182,7 @@ lesson:
       text: Even with the short timeout, the workers wait for payments, and the visitors wait for the workers.
   - exercise: breaker
     fixes: visitors
+    problem: Slow payments occupy all of the shop's workers, so even visitors who pay nothing get no pages.
     experiment: slow-payments
     conclusion: An open breaker rejects payments at once, so the shop is free for its visitors. A shorter timeout alone is not enough.
     view: breaker

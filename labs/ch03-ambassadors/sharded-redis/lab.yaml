@@ -251,6 +251,7 @@ lesson:
       text: redis-3 is off the ring, so its requests go to shards that never stored its keys.
   - exercise: eject
     fixes: failing-requests
+    problem: While a shard is dead, every request for its keys fails, because no other shard takes them over.
     experiment: lose-redis-2
     conclusion: The other two shards take over the requests of redis-2, but they do not have its keys.
     view: shards

@@ -30,10 +30,11 @@ price-of-watching:
     low: A scrape is one request to the adapter, but the adapter needs more than one command to fill its page.
     high: Leave out all five commands of the shop and the orders, and ask for the rate, not for the counter itself.
   explanation: |
-    About seven. For each scrape, the adapter asks Redis for its configuration, its statistics, its latencies, its slow log and more. With one scrape
-    per second, that is a noticeable load for a quiet Redis server. ddsctl and the container's health check send commands too. With one scrape every
-    15 s, the load would be negligible, but a problem that lasts ten seconds could fall between two scrapes. A single setting, the interval, controls
-    both the resolution and the cost. And because Prometheus pulls the data, two Prometheus servers cost twice as much.
+    About seven, or a little more if the measurement includes other clients' commands. For each scrape, the adapter asks Redis for its configuration,
+    its statistics, its latencies, its slow log and more. With one scrape per second, that is a noticeable load for a quiet Redis server. ddsctl and
+    the container's health check send commands too. With one scrape every 15 s, the load would be negligible, but a problem that lasts ten seconds
+    could fall between two scrapes. A single setting, the interval, controls both the resolution and the cost. And because Prometheus pulls the data,
+    two Prometheus servers cost twice as much.
 
 count-the-orders:
   solution:

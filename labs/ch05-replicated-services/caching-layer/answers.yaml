@@ -18,8 +18,9 @@ gathered:
     low: The page expires again and again, and each time somebody has to fetch it.
     high: That assumes that each visitor who finds the page missing fetches it. What else could the cache do with them while a fetch is running?
   explanation: |
-    One request every 2.5 s, which is 0.4 per second. The first visitor who finds no valid page triggers a fetch, and the cache remembers that this fetch is
-    in progress. Visitors who arrive in the meantime wait for it instead of triggering another one. This is called *request coalescing*.
+    One request every 2.5 s, which is 0.4 per second on average. The measurement is so short that it counts only two to four of these requests, so it
+    shows between 0.25 and 0.5. The first visitor who finds no valid page triggers a fetch, and the cache remembers that this fetch is in progress.
+    Visitors who arrive in the meantime wait for it instead of triggering another one. This is called *request coalescing*.
 
 emptied:
   answer: b

@@ -228,6 +228,7 @@ lesson:
       text: "The front page has hardly any misses: visitors who wait for somebody else's fetch count as hits."
   - exercise: grace
     fixes: gathered
+    problem: Each time the front page expires, its visitors wait for up to half a second while the cache fetches it again.
     experiment: slow-page
     conclusion: With a cache, some visitors still wait for each new fetch. If it serves the stale page in the meantime, nobody does.
     view: waits

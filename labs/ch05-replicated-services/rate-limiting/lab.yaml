@@ -170,6 +170,7 @@ lesson:
       - {text: the client should try again in one second, prints: '(?i)retry-after: 1\s'}
   - exercise: as-allowed
     fixes: refused
+    problem: The greedy client sends five times as many requests as its limit allows, so most of them are rejected.
     quantity: greedy's requests that are rejected
     baseline: above its limit
     result: {check: 2, label: below its limit, unit: "%", scale: 100, before: refused}

@@ -158,6 +158,7 @@ lesson:
       text: The restarted replica accepts connections while it is still loading, so users get its errors.
   - exercise: probe
     fixes: while-it-starts
+    problem: A restarted replica accepts connections while it is still loading, so the balancer sends it lookups, and they fail.
     experiment: restart
     conclusion: With a readiness probe, the balancer sends no lookups to a replica that is still loading.
     view: replicas
@@ -178,6 +179,7 @@ lesson:
       text: The two survivors run at full capacity, and the excess lookups fail.
   - exercise: n-plus-one
     fixes: one-less
+    problem: When one of three replicas dies, the other two cannot handle the load, and the excess lookups fail.
     quantity: failed lookups while one replica is dead
     baseline: with three replicas
     result: {check: 3, label: with four replicas, unit: "%", scale: 100, before: one-less}

@@ -96,7 +96,7 @@ experiments:
             awk '/^x-served-by/ && ++all <= 600 && ++users[$2] > most { most = users[$2] } END { print most / 600 }' <&3
         timeout: 20s
       unit: "%"
-      worth: A ring can spread users unevenly. With 1,600 points for each replica, it is as even as a remainder, and free.
+      worth: A ring can spread users unevenly. With 1,600 points for each replica, it is as even as modulo hashing.
     designs:
       - label: modulo hashing
       - label: use consistent hashing
@@ -196,6 +196,7 @@ lesson:
       text: The users have been rehashed across the three remaining replicas.
   - exercise: ring
     fixes: by-remainder
+    problem: With modulo hashing, the death of one replica also moves most users of the healthy ones, and they lose their sessions.
     experiment: dead-replica
     conclusion: On a hash ring, only the users of the dead replica move. With modulo hashing, most of the others move too.
     view: readers

@@ -5,8 +5,9 @@ two-doors:
     low: "Tickets do work: a server accepts those that it has issued itself. How often does a client reach the same server again?"
     high: The certificate proves who a server is, but it does not encrypt the tickets. Where does the key for those come from?
   explanation: |
-    About half. Each server has its own ticket key. Half of the connections go to the other server, which cannot decrypt the ticket and does a full
-    handshake instead. There is no error and no log message. With ten servers, you would resume only one handshake in ten, and pay for the other nine.
+    About half. Connections choose their server at random, so a measurement can be several percentage points off. Each server has its own ticket key.
+    Half of the connections go to the other server, which cannot decrypt the ticket and does a full handshake instead. There is no error and no log
+    message. With ten servers, you would resume only one handshake in ten, and pay for the other nine.
 
 one-secret:
   solution:

@@ -188,8 +188,11 @@ lesson:
     question: nginx terminates TLS in front of Varnish and the replicas. Who can read the number that a user requests?
     answered_by: Behind nginx
   - show: Behind nginx
-    experiment: termination
-    conclusion: TLS ends at nginx, so Varnish and the replica read the number. That is what lets the cache answer.
+    quantity: the number 424242 behind nginx
+    readings:
+      - {label: in the log of Varnish, match: 'ReqURL +/424242'}
+      - {label: in the replica's response, match: '"number":424242'}
+    conclusion: TLS ends at nginx, so Varnish and the replica read the number as plain text. That is what lets the cache answer.
     nodes: [tls-1, cache]
     claims:
       - {text: the cache has read the number, prints: 'ReqURL +/424242'}
@@ -209,6 +212,7 @@ lesson:
       text: The returning clients have a ticket, and still many of them need a full handshake.
   - exercise: one-secret
     fixes: two-doors
+    problem: Each server can read only its own tickets, so about half of the returning clients need a full handshake.
     quantity: handshakes that resume a session
     baseline: a key for each server
     result: {check: 2, label: with a shared key, unit: "%", scale: 100, before: two-doors}

@@ -166,6 +166,7 @@ lesson:
       text: shard-d has half of the keys of shard-c, but only a small part of its load.
   - exercise: cool-it
     fixes: who-fails
+    problem: The shard with the most popular page gets more requests than it can serve, so its users wait or give up.
     experiment: hot-key
     conclusion: Two replicas share the requests for the hot page, so its readers no longer wait in a queue.
     view: queues

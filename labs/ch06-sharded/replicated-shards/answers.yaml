@@ -29,9 +29,9 @@ cost-of-a-restart:
       Only one of the replicas is cold, and not for long: each miss turns later requests for that page into hits.
   explanation: |
     It starts at a sixth (half of a third). After four seconds it is down to about a third of that, because 25 requests per second have brought back
-    two thirds of the 100 pages. On average, about 10% are misses. These users waited 25 ms longer, and the store had to handle 15 requests per second
-    that it normally does not get. So do not restart too fast: if you restart each replica as soon as the previous one is ready, you get no errors,
-    but soon six cold caches.
+    two thirds of the 100 pages. On average, about 10% are misses, and a measurement of four seconds can be a few percentage points off. These users
+    waited 25 ms longer, and the store had to handle 15 requests per second that it normally does not get. So do not restart too fast: if you restart
+    each replica as soon as the previous one is ready, you get no errors, but soon six cold caches.
 
 a-third-replica:
   solution:

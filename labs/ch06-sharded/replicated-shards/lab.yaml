@@ -128,6 +128,7 @@ lesson:
       text: Both replicas of shard-b are dead, and no other shard can serve its users.
   - exercise: a-third-replica
     fixes: a-whole-shard
+    problem: When both replicas of shard-b die, its requests fail, because no other shard can serve its pages.
     quantity: failed requests after two replicas die
     baseline: a shard with 2 replicas
     result: {check: 3, label: a shard with 3 replicas, unit: "%", scale: 100, before: a-whole-shard}

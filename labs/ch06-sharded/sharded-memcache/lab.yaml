@@ -218,6 +218,7 @@ lesson:
       text: Every lookup finds a shard again, but many of them miss, and go to the slow store.
   - exercise: fourth-shard
     fixes: hit-rate
+    problem: Three shards have room for only 564 of the 900 pages, so more than a third of the requests miss the cache.
     experiment: small-cache
     conclusion: Four shards hold more of the pages than three, so fewer requests miss the cache.
     view: space
@@ -238,6 +239,7 @@ lesson:
       - {text: "the edit is saved, but the next read returns the original text", prints: 'saved\s+the original text'}
   - exercise: invalidate
     fixes: A stale page
+    problem: After an edit, the cache still holds the old copy of the page, so readers get stale text.
     code: Invalidation
 
 answers: answers.yaml

@@ -87,7 +87,7 @@ experiments:
             ) done | awk '/^X-Shard/ && ++all && ++pages[$2] > most { most = pages[$2] } END { print most / all }'
         timeout: 40s
       unit: "%"
-      worth: A ring spreads pages less evenly than a remainder, but with 160 points for each shard, that is nearly free.
+      worth: A ring spreads pages less evenly than modulo hashing, but with 160 points for each shard, the difference is small.
     designs:
       - label: modulo hashing
       - label: use consistent hashing
@@ -211,6 +211,7 @@ lesson:
       - {text: a hash of the page's name selects one of the servers, prints: 'hash \$key;\s+server shard-1'}
   - exercise: make-it-consistent
     fixes: moved-by-modulo
+    problem: With modulo hashing, a fourth shard moves about three quarters of the pages, and each moved page is a cache miss.
     experiment: resharding
     conclusion: With consistent hashing, a fourth shard leaves most keys where they are, so most lookups still hit.
     code: Two ways to shard in nginx

@@ -203,6 +203,7 @@ lesson:
       text: Each leaf has the whole index, so the others take over the lookups of leaf-2, and the queries are still answered.
   - exercise: hedge
     fixes: A slow leaf
+    problem: A query waits for all of its lookups, so one slow leaf makes the whole query slow.
     experiment: straggler
     conclusion: The root asks a second leaf if the first one is late, so a query no longer waits for the slow leaf.
     code: Scatter, hedge and gather

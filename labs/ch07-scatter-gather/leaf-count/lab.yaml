@@ -182,6 +182,7 @@ lesson:
       - {text: "90th percentile of the lab's own queries", expect: "p90{workload=readers} > 500ms"}
   - exercise: hedge
     fixes: fifty
+    problem: A query waits for the slowest of fifty leaves, so many queries are slow, although a single leaf rarely is.
     experiment: tail
     conclusion: The root sends each late request to a second leaf too, so far fewer queries are slow.
     code: Hedged requests

@@ -195,6 +195,7 @@ lesson:
       text: The root gives up on the frozen leaf, and responds without its verses.
   - exercise: copies
     fixes: missing
+    problem: Each shard is on only one leaf. When that leaf dies, its verses are missing from the results.
     experiment: dead-leaf
     conclusion: Another leaf has a replica of the dead leaf's shard, so the results are complete again after a moment.
     code: Failing over to a replica

@@ -137,7 +137,7 @@ experiments:
                 call("POST", SMS + "/behave?errors=0")
             call("GET", HOST + "/settled?within=25s", timeout=30)
             print(sum(not call("GET", f"{SMS}/sms?user={user}")[1] for user in users))
-      worth: A key loses no login, because the host can go on retrying.
+      worth: The key costs no logins, because the host can still retry after an outage.
     designs:
       - label: no idempotency key
       - label: make it idempotent
@@ -300,6 +300,7 @@ lesson:
       text: The gateway rejects every message, so the logins wait in the queue for another attempt.
   - show: The same loss, with an idempotency key
     fixes: One lost response
+    problem: After a lost response, the host runs the function again. The user gets two messages, and only one of the two codes works.
     experiment: lost-responses
     conclusion: The gateway recognizes a retry by its idempotency key, so a lost response causes no second message.
     view: phones

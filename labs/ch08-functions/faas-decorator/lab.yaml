@@ -247,6 +247,7 @@ lesson:
       - {text: no process of cancel is left, prints: '(?m)^cancel +0 '}
   - exercise: keep-one-warm
     fixes: Cold and warm
+    problem: The host stops idle processes, so each call of a rarely used function has to wait for a cold start.
     experiment: cold-starts
     conclusion: A process waits for the rare requests, so none of them needs a cold start.
     code: Scaling to zero

@@ -172,6 +172,7 @@ lesson:
   - exercise: too-late
   - exercise: lose-nothing
     fixes: how-many-are-lost
+    problem: Replicas read the same value and overwrite each other's increments. Every increment is acknowledged, but most of them are lost.
     experiment: race
     conclusion: With compare-and-swap, a replica retries instead of overwriting a newer value, so every increment is counted.
     code: The compare-and-swap loop

@@ -299,6 +299,7 @@ lesson:
       text: The cluster had no leader after the kill. Now another member has been elected, and clients get responses again.
   - exercise: faster
     fixes: write-gap
+    problem: After the leader dies, the followers wait for at least three seconds before they elect a new one. Until then, no write succeeds.
     quantity: time without a successful write
     baseline: with a timeout of 3 s
     result: {check: 2, count: silence_ms, label: with a timeout of 1 s, unit: ms, before: write-gap}

@@ -209,6 +209,7 @@ lesson:
       text: Without etcd, the owner has given up, and nobody else can take over.
   - exercise: without-a-clock
     fixes: Owners without a clock
+    problem: An owner that is cut off from etcd never hears that its lease has expired, so it keeps using the vault.
     experiment: split-brain
     conclusion: An owner that watches its clock stops before the next one begins. In return, no work gets done without etcd.
     code: The owner's side of the lease

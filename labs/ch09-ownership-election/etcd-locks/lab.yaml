@@ -226,6 +226,7 @@ lesson:
       claim: her write is rejected once Bob has it
   - exercise: fence-it
     fixes: two-owners
+    problem: A paused owner does not notice that its lock has expired. When it wakes up, it writes to the vault, although the lock has a new owner.
     experiment: process-pause
     conclusion: The old owner wakes up and tries to write, but the vault has seen a newer token, and refuses it.
     code: Checking the fencing token

@@ -5,9 +5,10 @@ no-leader:
     low: The other replicas are ready, but nobody may replace a leader that could still be alive. When does it count as dead?
     high: The order does not wait for the dead broker to come back. The other replicas are complete, and an election is quick.
   explanation: |
-    The controllers consider a broker dead when it has been silent for its session timeout: five seconds here, nine by default. Then they
-    elect a new leader for each of its partitions, from the replicas that are in sync. The producers ask for the new leader until there is
-    one. If the dead broker was also the active controller, the others first elect a new one, which adds a few seconds.
+    The controllers consider a broker dead when it has been silent for its session timeout: five seconds here, nine by default. Then they elect a new
+    leader for each of its partitions, from the replicas that are in sync. The producers ask for the new leader until there is one. If the dead broker
+    was also the active controller, the others first elect a new one, which adds a few seconds. So the measured wait is five seconds, plus the time
+    for these elections.
 
     No record is lost or rejected in the meantime: the producer waits and sends it again. If a record is sent twice, it is still stored
     only once, because an idempotent producer gives each record a sequence number.
@@ -19,9 +20,9 @@ one-disk:
     low: An acknowledgement says that all replicas have the record. How many replicas is that here, and where are they?
     high: A topic with one replica is still spread over all brokers. The other brokers keep their partitions.
   explanation: |
-    One third: two of the six partitions existed only on that disk. Their records had been *acknowledged*. The producer was told that all
-    in-sync replicas had them, which was true, because there was only one replica. An acknowledgement is worth as much as the number of
-    brokers behind it: by default, Kafka does not even wait for their disks.
+    One third: two of the six partitions existed only on that disk. The clicks are not spread exactly evenly, so a measurement can be a few percentage
+    points off. Their records had been *acknowledged*. The producer was told that all in-sync replicas had them, which was true, because there was
+    only one replica. An acknowledgement is worth as much as the number of brokers behind it: by default, Kafka does not even wait for their disks.
 
     With three replicas, two of them in sync, nothing would be lost, as `orders` shows.
 

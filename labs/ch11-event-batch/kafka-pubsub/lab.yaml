@@ -224,6 +224,7 @@ lesson:
       text: The group has rebalanced, and the surviving consumer now owns all six partitions.
   - exercise: when-to-commit
     fixes: Kill a consumer
+    problem: The consumer commits its offset only every two seconds. After a crash, all orders since the last commit are billed a second time.
     quantity: orders billed twice after a crash
     baseline: a commit every 2 s
     given: 25
@@ -257,8 +258,9 @@ lesson:
     nodes: [clicks, kafka-2, stats]
   - exercise: three-copies
     fixes: one-disk
+    problem: Each partition of clicks is on only one broker. Its new clicks fail while that broker is down, and its stored clicks are lost with the broker's disk.
     experiment: dead-broker
-    conclusion: With three replicas, no click is stored for a few seconds. Then other brokers take over, and all succeed.
+    conclusion: With three replicas, all clicks stall for a few seconds after a broker dies. Then the other brokers take over, and clicks succeed again.
     code: Creating a replicated topic
     view: copies
     moment:

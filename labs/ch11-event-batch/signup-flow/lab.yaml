@@ -281,6 +281,7 @@ lesson:
       text: The mail service has recognized the retry by its key, and sent no duplicate.
   - exercise: once-each
     fixes: letters-too-many
+    problem: When a response from the mail service is lost, the mailer retries, and the user gets the email again.
     experiment: lost-responses
     conclusion: Responses are still lost, but the mail service recognizes each retry by its key, so nobody gets a duplicate.
     code: Sending an idempotency key
@@ -292,6 +293,7 @@ lesson:
       text: Responses are still lost, but the retries are recognized, and nobody gets a duplicate.
   - exercise: in-order
     fixes: Pause a consumer
+    problem: The choices of one user go to different partitions. If a consumer falls behind, its old choices overwrite newer ones.
     experiment: paused-consumer
     conclusion: A consumer was paused again. Each user's choices stay in order on one partition, so no old one overwrites a newer one.
     code: Choosing a partition

@@ -159,6 +159,7 @@ lesson:
       text: Without a combiner, the map steps write more than they read.
   - exercise: combine
     fixes: combiner
+    problem: The map steps write a line for every word that they read, and all of these lines have to cross the network.
     experiment: map-output
     conclusion: A combiner adds up the words of each part first, so far less has to cross a slow network.
     view: sizes

@@ -221,6 +221,7 @@ lesson:
       text: All buckets are equally wide, so the median is as uncertain as the much larger 99th percentile.
   - exercise: relative
     fixes: how-wide
+    problem: All buckets are 50 characters wide. That is too coarse for small values, so the median is known only to within 50 %.
     experiment: median
     conclusion: Short verses now have narrow buckets, so the median is known more precisely.
     view: quantiles

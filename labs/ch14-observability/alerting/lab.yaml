@@ -267,6 +267,7 @@ lesson:
       text: Both pages are down for their users, and the pager stays silent.
   - exercise: by-service
     fixes: average
+    problem: The alert uses the error rate of all services together. Payments are so few that all of them can fail without an alert.
     experiment: frozen-payments
     conclusion: The overall error rate hides the frozen payment service. An alert for each service reports it.
     view: pager
@@ -277,6 +278,7 @@ lesson:
       text: Payments are down, and this time the pager rings.
   - exercise: outside
     fixes: The blocked port
+    problem: If no request reaches the shop, its metrics count no errors. Users get no pages, and no alert fires.
     quantity: alerts while the port is blocked
     baseline: no probe
     given: 0

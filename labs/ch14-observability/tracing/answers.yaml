@@ -21,9 +21,9 @@ head:
     low: A slow request is not left out on purpose either. It has the same chance as any other.
     high: That assumes that interesting requests are preferred. What does the gateway know about a request at the moment when it chooses?
   explanation: |
-    Two percent of ten is 0.2. When the gateway decides, it does not know what will happen. So a slow request has the same small chance as any other
-    one, and the traces that you need for your search are usually missing. Head sampling is good enough to show what a typical request looks like, and
-    it is cheap, because nothing is sent for the other 98%.
+    Two percent of ten is 0.2 on average, so a measurement usually finds none, and sometimes one. When the gateway decides, it does not know what will
+    happen. So a slow request has the same small chance as any other one, and the traces that you need for your search are usually missing. Head
+    sampling is good enough to show what a typical request looks like, and it is cheap, because nothing is sent for the other 98%.
 
 tail:
   solution:

@@ -189,6 +189,7 @@ lesson:
       text: Each call carries a single file, so the queue fills up while the servers are far away.
   - exercise: batch
     fixes: one-by-one
+    problem: Each call to a distant server carries only one file, so the servers cannot keep up with the users, and requests are rejected.
     experiment: distant-servers
     conclusion: The servers are just as far away, but each call carries several files, so they keep up with the users.
     code: Dynamic batching

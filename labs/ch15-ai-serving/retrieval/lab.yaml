@@ -216,12 +216,14 @@ lesson:
       text: The index server read the library long ago, and knows nothing of what has changed since.
   - exercise: fresh
     fixes: A removed document
+    problem: The index does not follow changes to the library, so answers still quote a document that has been removed.
     experiment: new-facts
     conclusion: Retrieval gives a model current facts, but only if the index follows the library.
     code: Refreshing the index
     view: age
   - exercise: copies
     fixes: found
+    problem: When an index server dies, a third of the verses cannot be found. Their users get other verses, and no error.
     experiment: dead-shard
     conclusion: An index server is dead, but the others have replicas of its shards, so users still find their verses.
     view: found

@@ -128,6 +128,7 @@ lesson:
       text: The timeouts are nested, but the queue is so long that the database works only for users who have left.
   - exercise: pass-on
     fixes: overload
+    problem: The overloaded database executes queries whose users have already given up, so it is busy, and no request succeeds.
     experiment: overload
     conclusion: With a deadline, the database skips the queries that are too late, so those that it executes reach their users.
     code: Propagating and enforcing a deadline

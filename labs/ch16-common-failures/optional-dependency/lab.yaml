@@ -146,6 +146,7 @@ lesson:
       text: All workers wait for the recommendations, and none is left for the catalogue.
   - exercise: bulkhead
     fixes: slow
+    problem: Slow recommendations block all of the shop's workers, so users get no page at all, although recommendations are optional.
     experiment: slow-dependency
     conclusion: With a bulkhead, slow recommendations block only some of the workers, so users still get their pages.
     code: A bulkhead is a semaphore

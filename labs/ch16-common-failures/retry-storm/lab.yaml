@@ -69,7 +69,7 @@ experiments:
       settle: 1s
       window: 6s
       must: *honest
-      worth: A budget also limits the retries that would help. Pay that wherever retries can overload a service.
+      worth: A budget also limits the retries that would help. Worth it wherever retries can overload a service.
     designs:
       - label: three attempts each
       - label: add retry budgets
@@ -172,6 +172,7 @@ lesson:
       text: The fault has healed, the queue is short, and users get responses again.
   - exercise: budget
     fixes: afterwards
+    problem: Retries keep the database overloaded after its slowdown has ended, so requests go on failing.
     experiment: brief-slowdown
     conclusion: With a budget, the retries cannot keep the queue long, so the failures end with the slowdown.
     code: The retry budget

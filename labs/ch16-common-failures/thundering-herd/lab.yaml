@@ -157,6 +157,7 @@ lesson:
       text: The server is back and busy, but it works for users who have left, so nobody gets a page.
   - exercise: short-queue
     fixes: afterwards
+    problem: After the outage, the server works through a long queue of requests whose users have left, so nobody gets a page.
     quantity: failed requests after the server is back
     baseline: an unlimited queue
     result: {check: 4, label: a short queue, unit: "%", scale: 100, before: afterwards}

@@ -208,6 +208,7 @@ lesson:
       - {text: the order is still in the store, prints: '"postcode":"SW1A 1AA"'}
   - exercise: first-replica
     fixes: half
+    problem: The new version knows only the new name of a field, so requests from the old app fail on the updated replica.
     experiment: rolling-update
     conclusion: A version that knows both names can run beside the old one. Renaming the field breaks the old app.
     code: Reading and writing a schema
