@@ -9,6 +9,7 @@ package answer
 
 import (
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -35,7 +36,7 @@ func Read(ex format.Exercise, text string) (string, error) {
 		return choice(ex.Predict.Choices, text)
 	}
 	n := ex.Predict.Number
-	values, err := readings(ex, text)
+	values, err := readings(ex, inASCII(text))
 	if err != nil {
 		return "", err
 	}
@@ -79,8 +80,7 @@ func choice(choices []format.Choice, text string) (string, error) {
 }
 
 var (
-	markup     = strings.NewReplacer("`", "", "*", "", `"`, "")
-	typography = strings.NewReplacer("’", "'", "−", "-", "％", "%", "⁄", "/")
+	markup = strings.NewReplacer("`", "", "*", "", `"`, "")
 	// aroundDigits matches the text before the first digit, and the text after the last one.
 	aroundDigits = regexp.MustCompile(`^\D+|\D+$`)
 )
@@ -94,11 +94,24 @@ func numberWords(text string) string {
 }
 
 func normalized(text string) string {
-	text = strings.Join(strings.Fields(typography.Replace(strings.ToLower(text))), " ")
+	text = strings.Join(strings.Fields(strings.ToLower(inASCII(text))), " ")
 	return strings.TrimRight(text, ".!? ")
 }
 
 func decimal(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) }
+
+// Shown returns an answer that Read has returned, for the screen. A fraction such as 1/3 loses its endless decimals.
+func Shown(v float64) string {
+	// With its point, the mantissa of such a fraction is this long even if its last digit is a zero.
+	mantissa, _, _ := strings.Cut(strconv.FormatFloat(math.Abs(v), 'e', -1, 64), "e")
+	if len(mantissa) < precision || v == math.Trunc(v) {
+		return decimal(v)
+	}
+
+	const significant = 3
+	places := significant - 1 - int(math.Floor(math.Log10(math.Abs(v))))
+	return strconv.FormatFloat(v, 'f', max(1, places), 64)
+}
 
 // spell writes a number so that it has one reading.
 func spell(v float64, unit string) string {

@@ -135,3 +135,23 @@ func FuzzRead(f *testing.F) {
 		}
 	})
 }
+
+func TestTheDigitsOfOtherKeyboards(t *testing.T) {
+	for text, want := range map[string]string{
+		"４４": "44", "４４．５％": "44.5", "４４。５": "44.5", "１／４": "25", "２＊３": "6",
+		"٤٤": "44", "٤٤٫٥٪": "44.5", "۱۹": "19", "९०": "90", "𝟡𝟘": "90",
+	} {
+		got, err := Read(question("%", 100), text)
+		require.NoError(t, err, text)
+		require.Equal(t, want, got, text)
+	}
+}
+
+func TestOnlyAFractionIsShownShorterThanItIsStored(t *testing.T) {
+	for stored, want := range map[float64]string{
+		33.333333: "33.3", 66.666667: "66.7", 0.33333333: "0.333", 3333.3333: "3333.3", 9.0909091: "9.09",
+		33.333: "33.333", 0.2782: "0.2782", 12345678: "12345678", 0: "0",
+	} {
+		require.Equal(t, want, Shown(stored))
+	}
+}

@@ -3,12 +3,10 @@ package answer
 import (
 	"fmt"
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/lib/numfmt"
 )
 
 // Control is what the author of a question knows about its number, in the question's unit.
@@ -99,62 +97,4 @@ func (c Control) String() string {
 		text += " " + above + decimal(*c.Max)
 	}
 	return text
-}
-
-// Span is a range of numbers, with its bounds.
-type Span struct{ Low, High float64 }
-
-// Contains reports whether a number is in the span.
-func (s Span) Contains(v float64) bool { return s.Low <= v && v <= s.High }
-
-// Around returns the numbers that a tolerance allows for a value.
-func Around(t format.Tolerance, v float64) Span {
-	allowed := Allowed(t, v)
-	return Span{v - allowed, v + allowed}
-}
-
-// Allowed returns how far a right answer may be from a value.
-func Allowed(t format.Tolerance, v float64) float64 { return max(t.Absolute, t.Relative*math.Abs(v)) }
-
-// Confirms reports whether a lab has measured what it measures for its author. A measurement that would be a wrong
-// answer confirms nothing. Neither does one that the screen rounds to a typical mistake, or one that is so far beyond
-// a limit that such a mistake would be right.
-func (c Control) Confirms(t format.Tolerance, measured float64) bool {
-	accepted := c.Accepted(t, measured)
-	isNear := Around(t, c.Right).Contains(measured) || Around(t, measured).Contains(c.Right)
-	looksWrong := slices.ContainsFunc(c.Wrong, func(wrong float64) bool {
-		return wrong == numfmt.Rounded(measured) || (accepted.Contains(wrong) && !c.allows(wrong))
-	})
-	return isNear && accepted.Contains(measured) && !looksWrong
-}
-
-// Accepted returns the right answers after a measurement that the control Confirms. They are those near the author's
-// number, and those near the measurement unless they are nearer to a typical mistake. They end at the limits, or at
-// the measurement if that is beyond one.
-func (c Control) Accepted(t format.Tolerance, measured float64) Span {
-	known, seen := Around(t, c.Right), Around(t, measured)
-	for _, wrong := range c.Wrong {
-		if halfway := (wrong + c.Right) / 2; wrong < c.Right {
-			seen.Low = max(seen.Low, halfway)
-		} else {
-			seen.High = min(seen.High, halfway)
-		}
-	}
-
-	accepted := Span{min(known.Low, seen.Low), max(known.High, seen.High)}
-	if c.Min != nil {
-		accepted.Low = max(accepted.Low, min(*c.Min, measured))
-	}
-	if c.Max != nil {
-		accepted.High = min(accepted.High, max(*c.Max, measured))
-	}
-	return accepted
-}
-
-// Right returns the numbers that answer a question after a measurement. control may be nil.
-func Right(n format.Number, control *Control, measured float64) Span {
-	if control == nil {
-		return Around(n.Tolerance, measured)
-	}
-	return control.Accepted(n.Tolerance, measured)
 }

@@ -11,6 +11,9 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 )
 
+// precision is the number of significant digits in an answer.
+const precision = 8
+
 const digits = `[-+]?[.,]?\d+(?:[.,'_ ]\d+)*(?:e[-+]?\d+)?`
 
 var (
@@ -94,7 +97,7 @@ func quantities(ex format.Exercise, text string) ([]float64, error) {
 		return nil, notNumber
 	}
 	for i, v := range all { // 0.53 * 100 is not exactly 53, and -0 is 0
-		all[i], _ = strconv.ParseFloat(strconv.FormatFloat(v+0, 'g', 8, 64), 64)
+		all[i], _ = strconv.ParseFloat(strconv.FormatFloat(v+0, 'g', precision, 64), 64)
 	}
 	slices.Sort(all)
 	slices.Reverse(all)

@@ -2,8 +2,8 @@ package exercise
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
-	"strconv"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/answer"
@@ -29,36 +29,71 @@ func gradeNumber(ex format.Exercise, e Evidence) Check {
 		c.Why = "nothing was measured"
 		return c
 	}
-	c = predictionCheck(strings.TrimSpace(strconv.FormatFloat(guess, 'f', -1, 64) + " " + n.Unit))
-	if c.Why = spoiled(*e.Measure); c.Why != "" {
-		return c
-	}
-	measured, why := measuredOf(n.Measure, *e.Measure)
-	if why != "" {
-		c.Why = why
-		return c
-	}
-	c.Measured = withUnit(numfmt.Rounded(measured), n.Unit)
-	control, _ := answer.ControlOf(ex) // the linter reports one that cannot be read
-	if control != nil && !control.Confirms(n.Tolerance, measured) {
-		c.Expected, c.Why = "about "+withUnit(control.Right, n.Unit), whyUnlike
-		return c
-	}
-	accepted := answer.Right(*n, control, measured)
-	low, high := max(accepted.Low, *cmp.Or(n.Min, &accepted.Low)), min(accepted.High, *cmp.Or(n.Max, &accepted.High))
-	c.Expected = fmt.Sprintf("%s to %s", withUnit(low, n.Unit), withUnit(high, n.Unit))
+	c = predictionCheck(strings.TrimSpace(answer.Shown(guess) + " " + n.Unit))
+
+	m, err := MeasurementOf(ex, e)
 	switch {
-	case control == nil && predictionInDoubt(*n, e.Measure.Disturbance, guess, measured):
+	case errors.Is(err, errUnusual):
+		c.Measured, c.Expected, c.Why = withUnit(m.Value, n.Unit), "about "+withUnit(m.control.Right, n.Unit), whyUnlike
+		return c
+	case err != nil:
+		c.Why = err.Error()
+		return c
+	}
+
+	c.Measured = withUnit(m.Value, n.Unit)
+	c.Expected = fmt.Sprintf("%s to %s", withUnit(m.Right.Low, n.Unit), withUnit(m.Right.High, n.Unit))
+	switch {
+	case m.control == nil && predictionInDoubt(*n, e.Measure.Disturbance, guess, m.exact):
 		c.weigh(hostload.Excused)
-	case accepted.Contains(guess), withUnit(guess, n.Unit) == c.Measured: // the screen shows it rounded
+	case m.accepted.Contains(guess), withUnit(guess, n.Unit) == c.Measured: // the screen shows it rounded
 		c.Verdict, c.Points = expect.Holds, float64(ex.Worth())
-		c.Accurate = answer.Accurate(*n, control, numfmt.Rounded(measured)).Contains(guess)
-	case guess < accepted.Low:
+		c.Accurate = m.Accurate.Contains(guess)
+	case guess < m.accepted.Low:
 		c.Verdict, c.Why, c.mistake = expect.Fails, "too low", format.TooLow
 	default:
 		c.Verdict, c.Why, c.mistake = expect.Fails, "too high", format.TooHigh
 	}
 	return c
+}
+
+// Measurement is the result of a question about a number.
+type Measurement struct {
+	// Value is rounded as the screen shows it.
+	Value float64
+	// Right are the answers that Grade passes, as far as the question allows them. Accurate are the best of them.
+	Right, Accurate answer.Span
+
+	exact    float64
+	accepted answer.Span // older evidence can have an answer that the question does not allow
+	control  *answer.Control
+}
+
+// errUnusual means that a measurement is too far from the author's number to judge an answer.
+var errUnusual = errors.New("this run has measured something other than what the lab usually shows")
+
+// MeasurementOf returns the result in the evidence for a question about a number, whatever its answer is. It returns
+// an error if that result cannot judge answers.
+func MeasurementOf(ex format.Exercise, e Evidence) (Measurement, error) {
+	if e.Measure == nil {
+		return Measurement{}, errors.New("nothing was measured")
+	}
+	n := *ex.Predict.Number
+	measured, why := measuredOf(n.Measure, *e.Measure)
+	if why = cmp.Or(spoiled(*e.Measure), why); why != "" {
+		return Measurement{}, errors.New(why)
+	}
+
+	control, _ := answer.ControlOf(ex) // the linter reports one that cannot be read
+	m := Measurement{Value: numfmt.Rounded(measured), exact: measured, control: control}
+	if control != nil && !control.Confirms(n.Tolerance, measured) {
+		return m, errUnusual
+	}
+
+	m.accepted = answer.Right(n, control, measured)
+	m.Right = m.accepted.Within(n)
+	m.Accurate = answer.Accurate(n, control, m.Value)
+	return m, nil
 }
 
 // secondsPer contains the units in which a command or a component may report a latency.

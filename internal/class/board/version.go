@@ -64,7 +64,7 @@ func VersionOf(exercises []format.Exercise) Version {
 func isNearControl(x format.Exercise, number string) bool {
 	control, _ := numbers.ControlOf(x) // the linter reports one that cannot be read
 	guess, err := strconv.ParseFloat(number, 64)
-	return err == nil && control != nil && control.Accepted(x.Predict.Number.Tolerance, control.Right).Contains(guess)
+	return err == nil && control != nil && control.Accepted(x.Predict.Number.Tolerance).Contains(guess)
 }
 
 // hasKey reports whether answers to an exercise can be graded without evidence.

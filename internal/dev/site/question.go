@@ -10,7 +10,6 @@ import (
 	"github.com/ddsctl/ddsctl/labs/answer"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
-	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
 // question is the question that a scene answers. Its texts are in Markdown.
@@ -77,13 +76,11 @@ func measuredIn(r recording.Recording, ex format.Exercise) (*number, error) {
 	if at < 0 {
 		return nil, fmt.Errorf("its recording has no measurement for %s", ex.ID)
 	}
-	graded := exercise.Grade(ex, r.Notes[at].Attempt.Evidence).Checks[0]
-	measured, ok := lesson.Predicted(ex, graded.Measured)
-	if !ok {
-		return nil, fmt.Errorf("%s: the recorded result %q cannot be read", ex.ID, graded.Measured)
+	m, err := exercise.MeasurementOf(ex, r.Notes[at].Attempt.Evidence)
+	if err != nil {
+		return nil, fmt.Errorf("read the recorded result of %s: %w", ex.ID, err)
 	}
-	control, err := answer.ControlOf(ex)
-	n := *ex.Predict.Number
-	return &number{Unit: n.Unit, Measured: graded.Measured, Span: answer.Right(n, control, measured),
-		Accurate: answer.Accurate(n, control, measured)}, err
+	unit := ex.Predict.Number.Unit
+	measured := strings.TrimSpace(answer.Shown(m.Value) + " " + unit)
+	return &number{Unit: unit, Measured: measured, Span: m.Right, Accurate: m.Accurate}, nil
 }

@@ -58,7 +58,7 @@ func (q *Question) Spell(vote string) string {
 	case vote == "1":
 		return card.Number(card.Measured, "", 1, n.Unit).Text // with the singular
 	default:
-		return strings.TrimSpace(vote + " " + n.Unit)
+		return strings.TrimSpace(answer.Shown(Value(vote)) + " " + n.Unit)
 	}
 }
 
@@ -164,33 +164,17 @@ func (q *Question) Known() (*Result, error) {
 		return nil, cmp.Or(err, errors.New("the lab's author has given no answer"))
 	}
 	r.Answer = strconv.FormatFloat(control.Right, 'f', -1, 64)
-	r.Near = q.near(control, control.Right)
+	r.Near = answer.Right(*q.Predict.Number, control, control.Right).Within(*q.Predict.Number)
 	return r, nil
 }
 
 // Measured returns the number in some evidence. It returns an error if a lesson would grade no answer by it.
 func (q *Question) Measured(e exercise.Evidence, source Source) (*Result, error) {
-	e.Lab = "" // released criteria only keep points
-	c := exercise.Grade(q.Exercise, e).Checks[0]
-	if c.Measured == "" {
-		return nil, errors.New(c.Why)
+	m, err := exercise.MeasurementOf(q.Exercise, e)
+	if err != nil {
+		return nil, err
 	}
-	e.Answer, _, _ = strings.Cut(c.Measured, " ")
-	if graded := exercise.Grade(q.Exercise, e); !graded.Passed() {
-		return nil, errors.New(cmp.Or(graded.Checks[0].Why, graded.Strain))
-	}
-	control, err := answer.ControlOf(q.Exercise)
-	return &Result{Question: q, Source: source, Answer: e.Answer, Near: q.near(control, Value(e.Answer))}, err
-}
-
-func (q *Question) near(control *answer.Control, value float64) answer.Span {
-	n := *q.Predict.Number
-	span := answer.Right(n, control, value)
-	exact := func(v float64) float64 { return math.Round(v*1e6) / 1e6 } // 0.1 + 0.2 is not 0.3
-	return answer.Span{
-		Low:  exact(max(span.Low, *cmp.Or(n.Min, &span.Low))),
-		High: exact(min(span.High, *cmp.Or(n.Max, &span.High))),
-	}
+	return &Result{Question: q, Source: source, Answer: strconv.FormatFloat(m.Value, 'f', -1, 64), Near: m.Right}, nil
 }
 
 // The mistakes about a number. Those about a choice are its letter.

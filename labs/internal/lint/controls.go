@@ -42,7 +42,7 @@ func checkControl(e format.Exercise) error {
 	if c == nil {
 		return err
 	}
-	accepted := c.Accepted(e.Predict.Number.Tolerance, c.Right)
+	accepted := c.Accepted(e.Predict.Number.Tolerance)
 	for _, wrong := range c.Wrong {
 		if accepted.Contains(wrong) {
 			return fmt.Errorf("the tolerance accepts %.4g to %.4g, and so the wrong number %g: reduce it, "+
