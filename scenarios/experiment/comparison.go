@@ -126,10 +126,14 @@ func (c *Comparison) conclusion() string {
 }
 
 // objection returns the sentence that replaces the conclusion, or "" if the trials support it. The subject's trial on
-// this machine decides. Without one, each design must have had its declared effect in the recording.
+// this machine decides. Without one, each design must have had its declared effect in the recording or, if there is
+// none, on this machine.
 func (c *Comparison) objection(table Table) string {
 	if !c.isMeasured(c.Subject) {
-		if !c.Recorded.confirmsItsDesigns() {
+		if len(c.Recorded.Trials) > 0 {
+			table = c.Recorded
+		}
+		if !table.confirmsItsDesigns() {
 			return "These measurements have not shown the expected effect."
 		}
 		return ""

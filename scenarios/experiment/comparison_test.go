@@ -106,3 +106,12 @@ func TestOnlyAControlFromTheSameMachineMakesResponsesLate(t *testing.T) {
 	c.Measured = []Trial{fast, slow}
 	assert.Regexp(t, `your solution +0 of 1,000 +a trade-off: responses take 900ms`, cardText(c, 120))
 }
+
+func TestATableWithoutARecordingIsJudgedByItsOwnTrials(t *testing.T) {
+	for failed, want := range map[float64]string{2: "▶ Ejection helps", 295: "▶ These measurements have not shown"} {
+		c := recordedOutage()
+		c.Measured = []Trial{c.Recorded.Trials[0], measured(outage, "eject dead shards", failed)}
+		c.Recorded.Trials = nil
+		assert.Contains(t, cardText(c, 80), want)
+	}
+}

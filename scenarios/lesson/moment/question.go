@@ -53,8 +53,12 @@ func Asked(ex format.Exercise, declared format.LessonStep) string {
 }
 
 // TableCard returns the card of a comparison, or nil if that has no trials. Above the table stands the question that
-// the named step answers. Without a step, it is the question that the experiment itself answers.
+// the named step answers. Without a step, it is the question that the experiment itself answers, and the reasons of
+// the designs are the conclusion.
 func TableCard(lab *format.Lab, step string, c experiment.Comparison) *card.Card {
+	if step == "" {
+		c.Conclusion = reasonsOf(c.Recorded.Experiment)
+	}
 	table := c.Card(time.Now())
 	if table == nil {
 		return nil
@@ -66,6 +70,17 @@ func TableCard(lab *format.Lab, step string, c experiment.Comparison) *card.Card
 		table.Question = answeredAt(lab, step, answeredby.Show, answeredby.Exercise)
 	}
 	return table
+}
+
+// reasonsOf returns the sentences that explain why each design of an experiment helps or does not.
+func reasonsOf(e format.Experiment) string {
+	var reasons []string
+	for _, d := range e.Designs {
+		if d.Why != "" {
+			reasons = append(reasons, d.Why)
+		}
+	}
+	return strings.Join(reasons, " ")
 }
 
 // answeredAt returns the last question that a step or an experiment answers, as a card shows it, or "".
