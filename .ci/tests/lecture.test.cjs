@@ -347,12 +347,67 @@ test("the projector continues after a quit on the first slide, and its hint cove
   }
 
   lecture.press("\rnnnn");
-  await shows(projector, /calculated, no budget/);
+  await projector.locator("svg image").first().waitFor();
+  await shows(projector, /Measured earlier/);
   for (const [width, height] of [[360, 720], [1280, 720], [1920, 1080]]) {
     await projector.setViewportSize({ width, height });
     const [slide, hint] = [await projector.locator("svg").boundingBox(), await projector.locator("#clicker").boundingBox()];
     assert.ok(slide.y + slide.height <= hint.y && hint.y + hint.height <= height, `at ${width} px`);
     await inspect(projector, `curve-projector-${width}`);
+  }
+  assert.deepEqual(problems, []);
+});
+
+test("a vote beside the measurement is right, on any keyboard, and the fix states its problem", async (t) => {
+  const { give, newPhone, newProjector, problems } = await hall(t);
+  const lecture = await give("caching-layer/gathered");
+  const [phone, projector] = [await newPhone(), await newProjector(lecture)];
+  lecture.press("\r\r");
+  await predict(phone, "１／３");
+  await shows(phone, /Your vote has arrived: 0\.333 requests/);
+  await predict(phone, "٠٫٢٧");
+  await shows(phone, /Your vote has arrived: 0\.27 requests/);
+
+  lecture.press("sb");
+  await shows(projector, /To go back, press/);
+  await shows(phone, /The vote is closed/);
+  lecture.press("p");
+  await shows(projector, /measured: 0\.28/);
+  await shows(phone, /0\.27 requests.s, was close enough[^]*between 0\.25 and 0\.5/);
+  await inspect(phone, "beside-phone");
+
+  lecture.press("n");
+  await shows(projector, /The problem: Each time the front page expires/);
+  await projector.screenshot({ path: `${pictures}/problem-projector.png` });
+  assert.deepEqual(problems, []);
+});
+
+test("the projector draws curves as charts, in both colour schemes", async (t) => {
+  const { give, newProjector, problems } = await hall(t);
+  for (const lab of ["deadlines", "queue-autoscaling"]) {
+    const lecture = await give(lab);
+    const projector = await newProjector(lecture);
+    const chart = projector.locator("svg image").first();
+    lecture.press("\r");
+    while (!(await chart.count())) {
+      lecture.press("n");
+      await projector.waitForTimeout(1500);
+      assert.doesNotMatch(await projector.textContent("body"), /End\s*the\s*lecture/);
+    }
+
+    const { width, drawing } = await chart.evaluate(async ({ href }) => {
+      const image = Object.assign(new Image(), { src: href.baseVal });
+      await image.decode(); // it fails if the page's policy refuses the image
+      return { width: image.width, drawing: atob(href.baseVal.split(",")[1]) };
+    });
+    assert.ok(width > 0);
+    assert.match(drawing, /<path class="curve/);
+    for (const colorScheme of ["light", "dark"]) {
+      await projector.emulateMedia({ colorScheme });
+      await projector.waitForTimeout(1000);
+      await inspect(projector, `${colorScheme}-projector-${lab}`);
+    }
+    await lecture.quit();
   }
   assert.deepEqual(problems, []);
 });

@@ -135,7 +135,7 @@ func (l *lecture) isChoice(key string) bool {
 // typeKey edits the prediction, and reports whether it has used up the key. Enter submits it, and then goes on.
 func (l *lecture) typeKey(sent, key string) bool {
 	isText := !strings.ContainsFunc(sent, unicode.IsControl)
-	continuesNumber := l.typed != "" || strings.ContainsAny(sent, "0123456789.,-(")
+	continuesNumber := l.typed != "" || strings.ContainsAny(sent, ".,-(") || strings.ContainsFunc(sent, unicode.IsDigit)
 
 	switch {
 	case l.isChoice(sent):

@@ -19,7 +19,9 @@ var (
 	// forHomework matches instructions for a learner at a terminal, templates, and a grader's raw output.
 	forHomework = regexp.MustCompile(`(?i:your copy|a copy of the lab|next task|for you to)|The check |` +
 		`lab (init|apply)|\{\{|(?m:^ *([^ +-].*)?\{")|exit code \d`) // a changed line is no JSON output
-	metric = regexp.MustCompile(`\d ?(%|/s|ms)`)
+	// onlyPrice matches a card without a conclusion.
+	onlyPrice = regexp.MustCompile(`▶ (Price|Worth it)`)
+	metric    = regexp.MustCompile(`\d ?(%|/s|ms)`)
 )
 
 // DDSCTL_LOOK=FOLDER saves all slides as text.
@@ -43,6 +45,7 @@ func TestEnterLeadsThroughEveryLecture(t *testing.T) {
 			assert.Contains(t, slides[1], "first vote is open", "no demonstration comes before the first question")
 			for _, s := range slides {
 				assert.Empty(t, forHomework.FindString(s), s)
+				assert.Empty(t, onlyPrice.FindString(s), s)
 				assert.Contains(t, s, "RECORDING")
 			}
 
@@ -102,6 +105,12 @@ func (r *room) checkItem(it *item) {
 	}
 	if it.fixes != nil && it.Exercise != nil {
 		assert.NotEmpty(r.t, it.idea, "the solution of %s needs the key about", it.ID)
+	}
+	if it.declared.Fixes != "" {
+		assert.NotEmpty(r.t, it.declared.Problem, "the fix %s needs the key problem", it.ID)
+	}
+	if it.isQuestion() && it.question.Options == nil {
+		checkRightRange(r.t, it)
 	}
 	if it.isQuestion() && it.question.Options == nil && it.isAnswered() {
 		checkMistakes(r.t, it.lab.Slug, it.Outcome.Result)

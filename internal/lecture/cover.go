@@ -28,7 +28,7 @@ const (
 	commonKeys = `| key | effect |
 |-|-|
 | Enter, Space, → | do what comes next |
-| ←, b | undo the last step |
+| ←, Page Up | undo the last step |
 | m | choose a question; n skips one |
 | d | choose a demonstration or a solution |
 | e | explain a result, with the lab's dashboard and output |

@@ -2,6 +2,7 @@ package lecture
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -11,6 +12,8 @@ import (
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
 	"github.com/ddsctl/ddsctl/labs"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/draw/theme"
+	"github.com/ddsctl/ddsctl/scenarios/curve"
 )
 
 func TestALectureAndARecordedLessonShowTheCardOfACurve(t *testing.T) {
@@ -47,6 +50,38 @@ func TestALectureAndARecordedLessonShowTheCardOfACurve(t *testing.T) {
 			assert.Contains(t, short.screen(), c.Step, "the menu has it")
 		}
 	}
+}
+
+func TestTheProjectorDrawsEveryCurveWithLines(t *testing.T) {
+	catalogue, err := labs.Catalogue()
+	require.NoError(t, err)
+
+	drawn := 0
+	for _, entry := range catalogue {
+		lab, err := labs.Open(t.Context(), entry.Slug, labs.Options{})
+		require.NoError(t, err)
+		curves, err := builtin.Curves(lab.Format)
+		require.NoError(t, err)
+
+		for _, c := range curves {
+			r := newRoom(t, entry.Slug)
+			r.skipTo(c.Step)
+			svg := r.slide(t.Context()).SVG(theme.Options{})
+			assert.Equal(t, len(c.Figures), strings.Count(svg, "<image "), c.Step)
+			assert.Contains(t, svg, ">"+c.Scenario+"<", "the note stays")
+			drawn++
+
+			r.keys("?")
+			assert.NotContains(t, r.slide(t.Context()).SVG(theme.Options{}), "<image ")
+		}
+	}
+	assert.GreaterOrEqual(t, drawn, 3)
+}
+
+func TestTheProjectorSaysWhyACurveIsUnknown(t *testing.T) {
+	c := curve.Recorded{Step: "The queue", Problem: "unrecorded"}.Card()
+	s := slide.Slide{Curve: c, Body: slide.Picture(c.Canvas(slide.Width, slide.Rows))}
+	assert.Contains(t, s.SVG(theme.Options{}), ">unrecorded<")
 }
 
 // skipTo skips the items of the agenda until the one with a title is on display.

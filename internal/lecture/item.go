@@ -45,7 +45,7 @@ type item struct {
 	progress
 	*part
 
-	declared format.LessonStep // of an exercise
+	declared format.LessonStep // the zero value if the lesson does not declare it
 	reading  slide.Block       // a text of the guide, for a learner alone
 	curve    *curve.Recorded   // nil unless the item is one
 
@@ -53,7 +53,7 @@ type item struct {
 	known    *poll.Result   // the author's answer to it, or nil
 	fixes    *item          // the question whose problem this item solves, or nil
 	change   []slide.Block  // the solution of a task
-	idea     string         // one sentence about that solution
+	idea     string         // what that solution or a demonstrated fix changes
 	demo     *lesson.Step   // what the lab plays for it, or nil
 	scene    moment.Step    // of the demo
 
@@ -102,6 +102,9 @@ func itemsOf(lab *labs.Lab, steps []lesson.Step) ([]*item, error) {
 
 		if cured := it.cured(items); cured != nil && cured.question != nil && it.question == nil {
 			it.fixes = cured
+			if it.Exercise == nil {
+				it.idea = poll.SpokenIdea(it.Text)
+			}
 		}
 		items = append(items, it)
 	}
@@ -129,8 +132,11 @@ func (it *item) cured(items []*item) *item {
 	return nil
 }
 
-// declarationOf returns the entry of a lab's lesson that asks the exercise of a step, or the zero value.
+// declarationOf returns the entry of a lab's lesson for a step, or the zero value.
 func declarationOf(lab *labs.Lab, s lesson.Step) format.LessonStep {
+	if s.Declared != nil {
+		return *s.Declared
+	}
 	if s.Exercise != nil {
 		for _, declared := range lab.Format.Lesson {
 			if declared.Exercise == s.Exercise.ID {

@@ -15,16 +15,18 @@ import (
 const (
 	enter     = "Enter"
 	back      = "←"
+	escape    = "Esc"
 	up        = "↑"
 	down      = "↓"
 	erase     = "Backspace"
 	interrupt = "Ctrl-C"
 )
 
-// keyNames translates what the terminal sends. Many send up and down for the mouse wheel, so these only turn pages.
+// keyNames translates what the terminal sends. Many send up and down for the mouse wheel, so these only turn pages. A
+// remote sends b to blank the screen, and Esc to end a slide show, so these undo nothing in front of a room.
 var keyNames = map[string]string{
 	"\r": enter, "\n": enter, " ": enter, "\x1b[C": enter, "\x1b[6~": enter,
-	"b": back, "\x1b": back, "\x1b[D": back, "\x1b[5~": back,
+	"\x1b[D": back, "\x1b[5~": back, "b": escape, "\x1b": escape,
 	"\x1b[A": up, "\x1b[B": down,
 	"\x7f": erase, "\b": erase, "\x03": interrupt,
 }
@@ -122,6 +124,8 @@ func (l *lecture) offerSteps(ctx context.Context, all *actions) {
 		all.offer(true, "n", l.nextLabel(), l.next)
 	}
 
+	canRetry := it.Phase == undecided && it.demo != nil && idle && l.startError() == nil
+	all.offer(canRetry, "r", "run again", demonstrate)
 	all.offer((it.demo != nil && idle) || l.alone, "r", "", demonstrate)
 	all.offer(canReplay && idle, "p", "", replay)
 	all.offer(canReveal, "a", "", reveal)
@@ -149,8 +153,14 @@ func (l *lecture) press(ctx context.Context, sent string) {
 	defer l.publish()
 
 	key := cmp.Or(keyNames[sent], keyNames[strings.ToLower(sent)], strings.ToLower(sent))
+	if key == escape && (l.alone || l.cover != uncovered) {
+		key = back
+	}
+
 	switch {
 	case l.isTyping() && l.typeKey(sent, key):
+	case key == escape:
+		l.notice = "To go back, press ← or Page Up."
 	case key == interrupt:
 		l.quit()
 	case key == up:

@@ -104,7 +104,8 @@ func (l *lecture) chooseAmong(
 
 	var keys []string
 	var prompt string
-	isDefault := offered[0].file == l.file() && l.now().Sub(offered[0].Time) < sameSitting
+	usual := l.defaultAmong(offered)
+	isDefault := usual >= 0
 	if len(offered) == 1 {
 		con.Say("a lecture %s.", l.describe(offered[0]))
 		keys, prompt = []string{console.KeyYes}, "Resume it at the same addresses? [y/N] "
@@ -118,7 +119,7 @@ func (l *lecture) chooseAmong(
 		}
 		prompt = "Resume which one? [its number, Enter or n: start a new lecture] "
 		if isDefault {
-			prompt = "Resume which one? [its number, Enter: 1, n: start a new lecture] "
+			prompt = "Resume which one? [its number, Enter: " + keys[usual] + ", n: start a new lecture] "
 		}
 	}
 
@@ -131,9 +132,19 @@ func (l *lecture) chooseAmong(
 	case at >= 0:
 		return &offered[at], nil
 	case key == console.KeyEnter && isDefault:
-		return &offered[0], nil
+		return &offered[usual], nil
 	}
 	return nil, nil
+}
+
+// defaultAmong returns the index of the lecture that Enter resumes, or -1. That is the latest one of this sitting that
+// has results, because a later one without any was probably started by mistake.
+func (l *lecture) defaultAmong(offered []savedLecture) int {
+	isRecent := func(s savedLecture) bool { return l.now().Sub(s.Time) < sameSitting }
+	if at := slices.IndexFunc(offered, func(s savedLecture) bool { return isRecent(s) && s.hasResults() }); at >= 0 {
+		return at
+	}
+	return slices.IndexFunc(offered, isRecent)
 }
 
 func (l *lecture) describe(s savedLecture) string {

@@ -55,9 +55,6 @@ func TestAnOldLectureIsResumedOnlyAfterAYes(t *testing.T) {
 func TestALectureThatWasSetAsideCanBeResumed(t *testing.T) {
 	r := savedWithVotes(t, 3)
 	fresh, _ := r.restart("n\n")
-	_, printed := r.restart("\n")
-	assert.Regexp(t, `with 3 voters.\n.*\[y/N\]`, printed, "it is not the default any more")
-
 	fresh.keys(enter)
 	fresh.votes(1, "50")
 	fresh.saveNow()
@@ -68,6 +65,22 @@ func TestALectureThatWasSetAsideCanBeResumed(t *testing.T) {
 	again, printed = r.restart("2\n")
 	assert.NotContains(t, printed, "3: ", "no lecture is there twice")
 	again.shows("is open: 1 vote")
+}
+
+func TestEnterResumesALectureThatWasDeclinedByMistake(t *testing.T) {
+	r := savedWithVotes(t, 3)
+	fresh, _ := r.restart("n\n")
+	fresh.saveNow()
+	again, printed := r.restart("\n")
+	assert.Contains(t, printed, "[Y/n]")
+	again.shows("is open: 3 votes")
+
+	fresh, _ = r.restart("n\n")
+	fresh.keys(enter)
+	fresh.saveNow()
+	again, printed = r.restart("\n")
+	assert.Regexp(t, `1: .*with 0 voters.\n2: .*with 3 voters.\n.*Enter: 2`, printed)
+	again.shows("is open: 3 votes")
 }
 
 func TestACompleteLectureIsNotOfferedButKeepsItsVotes(t *testing.T) {

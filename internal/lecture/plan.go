@@ -137,9 +137,6 @@ func (l *lecture) entryOf(ctx context.Context, it *item) Entry {
 	case it.fixes != nil:
 		e.Kind = Fix
 		e.Fixes = it.fixes.question.ID
-		if it.Exercise == nil {
-			e.Text = poll.SpokenIdea(it.Text)
-		}
 	}
 
 	e.Minutes += l.runMinutes(it)

@@ -5,12 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"strings"
 	"sync"
 
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
 	"github.com/ddsctl/ddsctl/internal/lecture/web"
-	"github.com/ddsctl/ddsctl/lib/draw/picture"
 	"github.com/ddsctl/ddsctl/lib/draw/theme"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/network"
@@ -35,11 +33,7 @@ type projection struct {
 
 func project(s slide.Slide) *projection {
 	draw := func(light bool) func() string {
-		return sync.OnceValue(func() string {
-			var b strings.Builder
-			_ = picture.SVG(&b, s.Draw(), s.Theme(theme.Options{Light: light}), s.Title) // a Builder does not fail
-			return b.String()
-		})
+		return sync.OnceValue(func() string { return s.SVG(theme.Options{Light: light}) })
 	}
 	return &projection{s, map[bool]func() string{true: draw(true), false: draw(false)}}
 }

@@ -1,6 +1,7 @@
 package lecture
 
 import (
+	"context"
 	"io"
 	"os"
 	"path/filepath"
@@ -14,6 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/learn/labtest"
+	"github.com/ddsctl/ddsctl/internal/learn/recording"
 )
 
 func TestADoubleEnterLeavesTheVoteOpen(t *testing.T) {
@@ -191,4 +194,44 @@ func TestTheFirstSlideWarnsUnderWSL(t *testing.T) {
 	r.address = "http://192.0.2.7:7070"
 	r.keys("j")
 	r.shows("WSL hides", "networkingMode=mirrored", "A recording replaces")
+}
+
+func TestTheOtherButtonsOfAClickerReopenNoVote(t *testing.T) {
+	r := roomAt(t, "failing-requests")
+	r.votes(3, "33")
+	r.keys("s")
+	for _, key := range []string{"b", "B", "\x1b"} {
+		r.keys(key)
+		r.shows("To go back, press ←")
+		assert.Regexp(t, "^409 ", r.join().vote("44"), "%q", key)
+
+		r.keys("m", key)
+		r.shows("Find a neighbour")
+	}
+
+	r.keys(back)
+	r.shows("is open: 3 votes")
+}
+
+func TestAnUnusualResultOffersAnotherRun(t *testing.T) {
+	r := roomAt(t, "failing-requests")
+	it := r.item()
+	r.play = func(_ context.Context, recorder *recording.Recorder, _ labtest.Cue) error {
+		attempt := &recording.Attempt{Try: recording.Measured, Evidence: evidenceFor(it)}
+		recorder.Note(recording.Note{Attempt: attempt})
+		return nil
+	}
+	doubled := *it.question.Predict
+	doubled.Number = new(*doubled.Number)
+	doubled.Number.Measure.Scale *= 2
+	it.question.Predict = &doubled
+
+	r.keys("r")
+	r.wait(0)
+	r.shows("has given no result", "other than what the lab usually shows", "r run again")
+	assert.NotContains(t, r.screen(), "grade")
+}
+
+func TestAFractionComesBackShort(t *testing.T) {
+	assert.Contains(t, roomAt(t, "failing-requests").join().vote("１/３"), `"vote":"33.3 %"`)
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/lecture/poll"
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
@@ -45,6 +44,9 @@ func (l *lecture) slide(ctx context.Context) slide.Slide {
 	if l.watching() {
 		s.Caption = l.run.caption
 	}
+	if l.cover == uncovered && it.curve != nil && l.Page+1 >= len(pages) {
+		s.Curve = it.curve.Card()
+	}
 
 	if l.cover == uncovered && it.asksHomework() {
 		s.Status = sentences("Open homework ("+it.homework.Assignment+").", s.Status)
@@ -80,7 +82,7 @@ func (l *lecture) labStatus() (string, cell.Ink) {
 	case err != nil:
 		return "No live lab: " + err.Error(), cell.Warn
 	case l.started.Load() == nil:
-		return "The lab is starting.  " + strings.TrimPrefix(l.activity().Text, l.item().scene.Name+"  "), cell.Dim
+		return "The lab is starting.  " + l.activity().Unlabelled, cell.Dim
 	case len(l.parts) > 1:
 		return "The labs run one at a time. Each starts when the lecture reaches it.", cell.Good
 	}
@@ -179,20 +181,16 @@ func (l *lecture) curvePages(it *item) (pages []slide.Block) {
 
 // introduction shows what a solution or a demonstration is about to do. The text of a task is homework.
 func (it *item) introduction() []slide.Block {
-	var problem string
+	var lead string
 	if it.fixes != nil {
-		text := it.fixes.Title
-		if m := it.fixes.scene.Moment; m != nil && it.fixes.Phase == resolved {
-			text = m.Text
+		lead = "**The change:** "
+		if problem := it.declared.Problem; problem != "" {
+			lead = "**The problem:** " + problem + "\n\n" + lead
 		}
-		problem = "**The problem:** " + text + "\n\n**The change:** "
 	}
 
-	switch {
-	case it.Exercise != nil:
-		return append([]slide.Block{slide.Text(problem + it.idea)}, it.change...)
-	case it.fixes != nil:
-		return []slide.Block{slide.Text(problem + cmp.Or(poll.SpokenIdea(it.Text), it.Title))}
+	if it.Exercise != nil || it.fixes != nil {
+		return append([]slide.Block{slide.Text(lead + cmp.Or(it.idea, it.Title))}, it.change...)
 	}
 	return []slide.Block{slide.Text(poll.SpokenText(it.Text)), slide.Commands(guidetext.TrimChores(it.Commands))}
 }

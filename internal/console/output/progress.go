@@ -182,6 +182,7 @@ func (p *Progress) update(key, label string, state State, doing activity.Activit
 		}
 		if shows, ok := p.w.(Status); ok {
 			labelled := it.doing
+			labelled.Unlabelled = it.doing.Text
 			labelled.Text = strings.TrimSpace(it.label + "  " + it.doing.Text)
 			shows.Status(labelled)
 		}

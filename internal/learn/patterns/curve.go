@@ -4,7 +4,6 @@ import (
 	"context"
 	_ "embed"
 	"fmt"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,7 +11,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/patterns/sketch"
 	"github.com/ddsctl/ddsctl/internal/learn/recording/builtin"
-	"github.com/ddsctl/ddsctl/lib/draw/chart"
 	"github.com/ddsctl/ddsctl/scenarios/curve"
 )
 
@@ -65,38 +63,9 @@ func (p *page) curveOf(ctx context.Context, slug string) (string, error) {
 func (p *page) plot(recorded curve.Recorded) *plotted {
 	c := &plotted{page: p, recorded: recorded}
 	for _, f := range recorded.Figures {
-		c.drawings = append(c.drawings, drawingOf(curve.Chart(f)))
+		c.drawings = append(c.drawings, sketch.CurveOf(curve.Chart(f)))
 	}
 	return c
-}
-
-func drawingOf(c chart.Chart) sketch.Curve {
-	drawing := sketch.Curve{Title: c.Title, Parameter: c.Parameter, Unit: c.Unit, LogScale: c.Log}
-	for _, l := range c.Lines {
-		line := sketch.Line{Name: l.Name}
-		for _, segment := range l.Segments {
-			var points []sketch.Point
-			for _, p := range segment {
-				points = append(points, sketch.Point{X: p.X, Y: sketch.Value{Number: p.Y, Text: rounded(p.Y) + c.Unit}})
-			}
-			line.Segments = append(line.Segments, points)
-		}
-
-		if l.Formula {
-			drawing.Formulas = append(drawing.Formulas, line)
-		} else {
-			drawing.Designs = append(drawing.Designs, line)
-		}
-	}
-	return drawing
-}
-
-// rounded returns a whole number, or one with a decimal if it is below ten.
-func rounded(number float64) string {
-	if number < 10 {
-		return strconv.FormatFloat(math.Round(number*10)/10, 'f', -1, 64)
-	}
-	return strconv.FormatFloat(number, 'f', 0, 64)
 }
 
 func (c *plotted) render(source string) (string, error) {

@@ -71,7 +71,8 @@ func sentencesOf(paragraph string) (sentences []string) {
 	return sentences
 }
 
-// SpokenIdea returns the text of a demonstration without the sentence that introduces its commands.
+// SpokenIdea returns the first paragraph of a demonstration, without a sentence that introduces its commands.
 func SpokenIdea(markdown string) string {
-	return keep(SpokenText(markdown), func(s string) bool { return !strings.HasSuffix(s, ":") })
+	first, _, _ := strings.Cut(SpokenText(markdown), "\n\n")
+	return keep(first, func(s string) bool { return !strings.HasSuffix(s, ":") })
 }

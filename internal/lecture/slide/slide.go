@@ -1,5 +1,5 @@
 // Package slide draws what a lecture's projector shows. A slide always has 80 by 24 cells, so that its letters are as
-// large as the screen allows, and a terminal and a browser show the same.
+// large as the screen allows, and a terminal and a browser show the same texts.
 package slide
 
 import (
@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/lib/draw/card"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/markdown"
 	"github.com/ddsctl/ddsctl/lib/wordwrap"
@@ -18,6 +19,7 @@ const (
 	Height  = 24
 	Rows    = Height - 4
 	columns = Width - 2
+	bodyTop = 2 // the row below the title and the caption
 )
 
 // Block is some lines of a body.
@@ -31,6 +33,7 @@ type Slide struct {
 	Title, Corner string
 	Caption       string // what is happening in the Body
 	Body          Block
+	Curve         *card.Card // the card that the Body shows, if it has charts
 	Status        string
 	Ink           cell.Ink // of the Status
 	Keys          []Key
@@ -56,9 +59,9 @@ func (s Slide) Draw() *cell.Canvas {
 	for y, line := range caption {
 		line.Draw(r, 1, 1+y)
 	}
-	top := max(2, 1+len(caption))
+	top := max(bodyTop, 1+len(caption))
 	for y, line := range s.Body {
-		line.Draw(r.Sub(0, top, Width, 2+Rows-top), min(1, max(0, Width-line.Width())), y) // the lab has no margin
+		line.Draw(r.Sub(0, top, Width, bodyTop+Rows-top), min(1, max(0, Width-line.Width())), y) // the lab has no margin
 	}
 	r.Text(1, Height-2, s.Status, bold(s.Ink), columns)
 	r.Fill(0, Height-1, Width, 1, cell.Banner)

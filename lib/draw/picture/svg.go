@@ -1,7 +1,9 @@
 package picture
 
 import (
+	"encoding/base64"
 	"fmt"
+	"image"
 	"io"
 	"strings"
 
@@ -32,8 +34,14 @@ func look(t *theme.Theme, s cell.Style) (pen theme.RGB, paper theme.RGB, bold, u
 
 func hex(c theme.RGB) string { return fmt.Sprintf("#%02x%02x%02x", c.R, c.G, c.B) }
 
-// SVG writes the canvas as a self-contained SVG image.
-func SVG(w io.Writer, c *cell.Canvas, t *theme.Theme, title string) error {
+// Inset is another SVG image, which is scaled to fit some cells. Its style sheet applies only to itself.
+type Inset struct {
+	Cells      image.Rectangle
+	SVG, Title string
+}
+
+// SVG writes the canvas as a self-contained SVG image, with the insets on top.
+func SVG(w io.Writer, c *cell.Canvas, t *theme.Theme, title string, insets ...Inset) error {
 	columns, rows := c.Size()
 	width, height := float64(columns)*unit, float64(rows)*2*unit
 	d := svg.New(width, height, title, svg.Set("role", "img"))
@@ -49,6 +57,13 @@ func SVG(w io.Writer, c *cell.Canvas, t *theme.Theme, title string) error {
 			svgWords(d, c, t, y)
 		}
 	})
+
+	for _, inset := range insets {
+		at, size := inset.Cells.Min, inset.Cells.Size()
+		box := svg.Box(at.X*unit, at.Y*2*unit, size.X*unit, size.Y*2*unit)
+		source := "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(inset.SVG))
+		d.Titled("image", inset.Title, box, svg.Set("href", source))
+	}
 	return d.Write(w)
 }
 

@@ -2,8 +2,12 @@ package sketch
 
 import (
 	"fmt"
+	"math"
 	"slices"
+	"strconv"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/draw/chart"
 )
 
 // Curve is a figure of several designs over the range of one parameter.
@@ -20,6 +24,8 @@ type Curve struct {
 	Neutral bool
 	// Formulas are what theory predicts.
 	Formulas []Line
+	// Width is the width of the SVG in pixels. Zero means that it fits a phone.
+	Width int
 }
 
 // Line is a named series of points.
@@ -33,6 +39,36 @@ type Line struct {
 type Point struct {
 	X float64
 	Y Value
+}
+
+// CurveOf returns the drawing of a chart.
+func CurveOf(c chart.Chart) Curve {
+	drawing := Curve{Title: c.Title, Parameter: c.Parameter, Unit: c.Unit, LogScale: c.Log}
+	for _, l := range c.Lines {
+		line := Line{Name: l.Name}
+		for _, segment := range l.Segments {
+			var points []Point
+			for _, p := range segment {
+				points = append(points, Point{X: p.X, Y: Value{Number: p.Y, Text: rounded(p.Y) + c.Unit}})
+			}
+			line.Segments = append(line.Segments, points)
+		}
+
+		if l.Formula {
+			drawing.Formulas = append(drawing.Formulas, line)
+		} else {
+			drawing.Designs = append(drawing.Designs, line)
+		}
+	}
+	return drawing
+}
+
+// rounded returns a whole number, or one with a decimal if it is below ten.
+func rounded(number float64) string {
+	if number < 10 {
+		return strconv.FormatFloat(math.Round(number*10)/10, 'f', -1, 64)
+	}
+	return strconv.FormatFloat(number, 'f', 0, 64)
 }
 
 func (l Line) points() []Point { return slices.Concat(l.Segments...) }

@@ -54,13 +54,13 @@ func (c Comparison) SVG() (systems, bars string, err error) {
 		height = max(height, c.barsHeight())
 	}
 
-	left := newCard(c.DescribeSystems(), height)
+	left := newCard(c.DescribeSystems(), width, height)
 	c.drawSystems(left)
 	if !c.HasBars() {
 		return left.svg.String(), "", left.err
 	}
 
-	right := newCard(c.DescribeBars(), height)
+	right := newCard(c.DescribeBars(), width, height)
 	c.drawBars(right)
 	return left.svg.String(), right.svg.String(), errors.Join(left.err, right.err)
 }
@@ -68,12 +68,13 @@ func (c Comparison) SVG() (systems, bars string, err error) {
 // card is a picture while it is being drawn.
 type card struct {
 	svg    *svg.Document
+	width  float64
 	height float64
 	err    error
 }
 
-func newCard(title string, height float64) *card {
-	c := &card{svg: svg.New(width, height, title, svg.Set("role", "img")), height: height}
+func newCard(title string, width, height float64) *card {
+	c := &card{svg: svg.New(width, height, title, svg.Set("role", "img")), width: width, height: height}
 	c.svg.Style(style)
 	c.rect("paper", 0, 0, width, height, 8)
 	return c
@@ -109,8 +110,8 @@ func (c *card) text(class string, x, y, size float64, text string) {
 }
 
 func (c *card) mustFit(what string, needed float64) {
-	if needed > inner {
-		c.err = errors.Join(c.err, fmt.Errorf("%q needs %.0f pixels of %g: shorten it", what, needed, inner))
+	if room := c.width - 2*margin; needed > room {
+		c.err = errors.Join(c.err, fmt.Errorf("%q needs %.0f pixels of %g: shorten it", what, needed, room))
 	}
 }
 

@@ -1,6 +1,7 @@
 package sketch
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"image"
@@ -32,7 +33,8 @@ const curveStyle = `
 // SVG returns the chart of all designs. It fails if a text is too wide, or if there is no room for the name of a line.
 func (c Curve) SVG() (string, error) {
 	top := int(heightOfHeading(c.Condition)) + margin
-	on := newCard(c.Describe(), float64(top+plotHeight+axisHeight+keyHeight*min(len(c.Formulas), 1)))
+	height := top + plotHeight + axisHeight + keyHeight*min(len(c.Formulas), 1)
+	on := newCard(c.Describe(), float64(c.width()), float64(height))
 	on.svg.Style(curveStyle)
 	on.heading(c.Title, c.Condition)
 
@@ -51,6 +53,8 @@ func (c Curve) SVG() (string, error) {
 	c.drawNames(on, p)
 	return on.svg.String(), on.err
 }
+
+func (c Curve) width() int { return cmp.Or(c.Width, width) }
 
 // colourOf returns the class of a design: grey for the control, and blue for the pattern, as in the bars.
 func (c Curve) colourOf(design int) string {
@@ -90,7 +94,7 @@ func (c Curve) plot(top int) (plot, error) {
 
 	p.ticks = ticksUpTo(highest)
 	left := margin + int(textWidth(c.tickText(p.highest()), noteSize)) + 4
-	p.area = image.Rect(left, top, width-margin, top+plotHeight)
+	p.area = image.Rect(left, top, c.width()-margin, top+plotHeight)
 	return p, nil
 }
 
