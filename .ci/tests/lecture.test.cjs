@@ -388,13 +388,7 @@ test("the projector draws curves as charts, in both colour schemes", async (t) =
     const lecture = await give(lab);
     const projector = await newProjector(lecture);
     const chart = projector.locator("svg image").first();
-    lecture.press("\r");
-    while (!(await chart.count())) {
-      lecture.press("n");
-      await projector.waitForTimeout(1500);
-      assert.doesNotMatch(await projector.textContent("body"), /End\s*the\s*lecture/);
-    }
-
+    lecture.press("\rnnn");
     const { width, drawing } = await chart.evaluate(async ({ href }) => {
       const image = Object.assign(new Image(), { src: href.baseVal });
       await image.decode(); // it fails if the page's policy refuses the image
@@ -402,12 +396,52 @@ test("the projector draws curves as charts, in both colour schemes", async (t) =
     });
     assert.ok(width > 0);
     assert.match(drawing, /<path class="curve/);
-    for (const colorScheme of ["light", "dark"]) {
+    for (const [colorScheme, paper] of [["light", "#f"], ["dark", "#1"]]) {
       await projector.emulateMedia({ colorScheme });
-      await projector.waitForTimeout(1000);
+      await projector.locator(`svg > rect[fill^="${paper}"]`).waitFor();
       await inspect(projector, `${colorScheme}-projector-${lab}`);
     }
     await lecture.quit();
   }
   assert.deepEqual(problems, []);
+});
+
+// nginx starts a proxy that has only the default settings, and returns its address.
+async function nginx(t, target) {
+  const folder = fs.mkdtempSync(`${os.tmpdir()}/ddsctl-lecture-nginx-`);
+  const address = `127.0.0.1:${await freePort()}`;
+  const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map((name) => `${name}_temp_path ${name};`).join(" ");
+  fs.writeFileSync(`${folder}/nginx.conf`, `daemon off; master_process off; pid nginx.pid; events {}
+    http { access_log off; ${temporary} server { listen ${address}; location / { proxy_pass ${target}; } } }`);
+  const server = spawn("nginx", ["-p", folder, "-c", "nginx.conf", "-e", "stderr"], { stdio: "inherit" });
+  const ended = once(server, "exit");
+  t.after(async () => {
+    server.kill();
+    await ended;
+    fs.rmSync(folder, { recursive: true });
+  });
+
+  while (!(await fetch(`http://${address}/state`).catch(() => null))) assert.equal(server.exitCode, null);
+  return `http://${address}`;
+}
+
+test("a browser with twenty tabs votes through nginx", async (t) => {
+  const { give, newProjector } = await hall(t);
+  const lecture = await give(failingRequests);
+  const [projector, address] = [await newProjector(lecture), await nginx(t, lecture.address)];
+  const context = await (await launch(t)).newContext();
+  context.setDefaultTimeout(60_000);
+  let tab;
+  for (let i = 0; i < 20; i++) {
+    await tab?.evaluate("Object.defineProperty(document, 'hidden', { value: true })"); // a headless tab is never hidden
+    tab = await context.newPage();
+    await tab.goto(address);
+    await shows(tab, /You have joined/);
+    await tab.waitForTimeout(1000); // a browser may send five requests per second
+  }
+
+  lecture.press("\r\r");
+  await predict(tab, "44");
+  await shows(tab, /Your vote has arrived: 44/);
+  await shows(projector, /is open: 1 vote/);
 });
