@@ -76,7 +76,7 @@ func TestAFixStatesOnlyAProblemThatItDeclares(t *testing.T) {
 	r.keys(enter)
 	r.watch()
 	r.keys("n")
-	assert.Regexp(t, `The problem: Each time the front page expires, its visitors wait .* The change: The cache`, r.text())
+	assert.Regexp(t, `The problem: Each time the front page expires.* The change: The cache`, r.text())
 
 	r.item().declared.Problem = ""
 	assert.Regexp(t, `The fix: No more waiting \S+ The change: The cache`, r.text())

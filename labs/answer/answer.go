@@ -100,18 +100,22 @@ func normalized(text string) string {
 
 func decimal(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) }
 
-// Shown returns an answer that Read has returned, for the screen. A fraction such as 1/3 loses its endless decimals.
-func Shown(v float64) string {
+// Short returns an answer that Read has returned, for the screen. A fraction such as 1/3 loses its endless decimals.
+func Short(v float64) float64 {
 	// With its point, the mantissa of such a fraction is this long even if its last digit is a zero.
 	mantissa, _, _ := strings.Cut(strconv.FormatFloat(math.Abs(v), 'e', -1, 64), "e")
 	if len(mantissa) < precision || v == math.Trunc(v) {
-		return decimal(v)
+		return v
 	}
 
 	const significant = 3
-	places := significant - 1 - int(math.Floor(math.Log10(math.Abs(v))))
-	return strconv.FormatFloat(v, 'f', max(1, places), 64)
+	places := significant - 1 - math.Floor(math.Log10(math.Abs(v)))
+	scale := math.Pow(10, max(1, places))
+	return math.Round(v*scale) / scale
 }
+
+// Shown is like Short, but returns text.
+func Shown(v float64) string { return decimal(Short(v)) }
 
 // spell writes a number so that it has one reading.
 func spell(v float64, unit string) string {

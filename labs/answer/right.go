@@ -43,8 +43,8 @@ func Around(t format.Tolerance, v float64) Span {
 // Allowed returns how far a right answer may be from a value.
 func Allowed(t format.Tolerance, v float64) float64 { return max(t.Absolute, t.Relative*math.Abs(v)) }
 
-// Right returns the numbers that answer a question after a measurement that the control Confirms. The measurement, as the
-// screen rounds it, is well inside them. control may be nil.
+// Right returns the numbers that answer a question after a measurement that the control Confirms. The measurement,
+// as the screen rounds it, is well inside them. control may be nil.
 func Right(n format.Number, control *Control, measured float64) Span {
 	shown := numfmt.Rounded(measured)
 	right := Around(n.Tolerance, measured).join(Control{}.beside(n.Tolerance, shown))

@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
+	answers "github.com/ddsctl/ddsctl/labs/answer"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -162,7 +163,7 @@ func (s *Session) Attempt(ctx context.Context, ex format.Exercise, answer string
 	}
 	if number, ok := lesson.Predicted(ex, answer); ok && s.ws.Page != nil {
 		n := ex.Predict.Number
-		s.cards.predicted = new(s.FirstPrediction(ctx, ex, number))
+		s.cards.predicted = new(answers.Short(s.FirstPrediction(ctx, ex, number)))
 		s.ws.Page.Predict(tui.Prediction{Answer: *s.cards.predicted, Unit: n.Unit, Value: figureOf(n.Measure)})
 	}
 	if s.question { // the measurement is the answer, whether the learner's number is right or not
