@@ -21,7 +21,7 @@ func TestARepeatedUndoTakesBackOneGradeAndNamesIt(t *testing.T) {
 				require.Contains(t, said, want)
 				require.Equal(t, before, l.points())
 			}
-			for _, grade := range [][2]string{{"0.25", "first"}, {"0.5", "secnod"}, {"0.5", "second"}, {"1", "third"}} {
+			for _, grade := range [][2]string{{"0.25", "first"}, {"0.5", "draft"}, {"0.5", "second"}, {"1", "third"}} {
 				l.ok("mark", who, question, grade[0], "--reason", grade[1])
 			}
 
