@@ -22,7 +22,7 @@ func (m *Memory) inner(l *link) bool {
 }
 
 // clusters returns the families that are clusters. Replicas with a role in lab.yaml need a declared link for that: a
-// new replica can inherit the address of another node, and with it traffic that was never a call to it.
+// command that runs in one replica can call the others, but that is no part of the pattern.
 func (m *Memory) clusters(links []*link) map[string]bool {
 	found := map[string]bool{}
 	for _, l := range links {

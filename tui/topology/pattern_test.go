@@ -92,7 +92,7 @@ func TestAFaultIsNamedAtEverySize(t *testing.T) {
 	}
 }
 
-func TestReplicasThatInheritTrafficGetNoArrowBetweenThem(t *testing.T) {
+func TestACommandInOneReplicaDrawsNoArrowToAnother(t *testing.T) {
 	s := calling("worker-1<queue", "worker-2<queue")
 	healthy := newProject().stays(s, time.Second)
 	s.Links = append(s.Links, calling("worker-1>worker-2").Links[0])
