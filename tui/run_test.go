@@ -138,14 +138,14 @@ func TestFromThePickerThroughAFaultToItsEnd(t *testing.T) {
 	press("\r")
 	eye(t, screen, "the topology", has("topology", "redis-2", "twemproxy", "requests/s succeed"))
 	press("\x1b[C\x1b[C\x1b[C")
-	eye(t, screen, "the selected shard", has("● redis-2 ─", "keys"))
+	eye(t, screen, "the selected shard", has("┏ redis-2 ", "keys"))
 	press("x")
 	eye(t, screen, "errors", func(text string) bool {
 		return strings.Contains(text, "✗ redis-2") && strings.Contains(text, "ddsctl fault inject kill redis-2") &&
 			!strings.Contains(text, "requests/s succeed")
 	})
 	press("u")
-	eye(t, screen, "recovery", has("● redis-2", "requests/s succeed", "no faults"))
+	eye(t, screen, "recovery", has("┏ redis-2 ", "requests/s succeed", "no faults"))
 	press("q")
 	require.NoError(t, <-ended)
 }

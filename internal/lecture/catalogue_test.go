@@ -39,7 +39,7 @@ func TestEnterLeadsThroughEveryLecture(t *testing.T) {
 				require.NoError(t, os.WriteFile(filepath.Join(folder, entry.Slug+".txt"), text, 0o644))
 			}
 
-			_, diagram, drawn := strings.Cut(slides[0], "●")
+			_, diagram, drawn := strings.Cut(slides[0], "╭")
 			assert.True(t, drawn, slides[0])
 			assert.Empty(t, metric.FindString(diagram), slides[0])
 			assert.Contains(t, slides[1], "first vote is open", "no demonstration comes before the first question")
