@@ -86,13 +86,15 @@ func TestTheTopLineTellsWhatWasDone(t *testing.T) {
 	l.serve(90, 0, 0)
 	l.inject(telemetry.Fault{Kind: "kill", Target: "db", Nodes: []string{"db"}})
 	assert.Contains(t, l.run(8), "db has been dead for 8s. All requests fail")
+	l.now.Faults = append(l.now.Faults, telemetry.Fault{ID: "f2", Kind: "kill", Target: "web", Start: l.now.Time})
+	assert.Contains(t, l.run(1), "db and web have been dead for 1s")
 	l.inject(telemetry.Fault{Kind: "partition", Target: "a,b|db"})
 	assert.Contains(t, l.run(2), "db has been cut off from a and b for 2s")
 
 	l.now.Faults = nil
 	assert.Contains(t, l.run(10), "The partition ended 9s ago. All requests fail")
 	press(l.Model, "space")
-	l.lab.Feed.Jump(-1, 12*time.Second)
+	l.lab.Feed.Jump(-1, 13*time.Second)
 	assert.Contains(t, l.run(0), "db has been dead for 8s. All requests fail", "in the past")
 
 	l = newStoryLab(t, 150)

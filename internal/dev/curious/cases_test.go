@@ -45,7 +45,7 @@ var knownCases = map[string][]knownCase{
 		{try: injected("kill", "web-v2"), after: 12 * time.Second, shows: `both +█ ok \d\d %`},
 	},
 	"replicated-shards": {{try: injected("kill", "shard-b-1", "shard-b-2"), after: 8 * time.Second,
-		shows: `(?s)shard-b-1 and shard-b-2 have been dead.*✗ shard-b.*killed`, never: `root is|▲ root`}},
+		shows: `(?s)(2 nodes are|shard-b-1 and shard-b-2 have been) dead.*✗ shard-b.*killed`, never: `root is|▲ root`}},
 	"etcd-locks": {{try: injected("pause", "contender-1"), after: 25 * time.Second,
 		shows: `(?s)2 nodes own the lock.*[─━] (9\.\d|1\d)/s [─━].*more than one owner`, never: `is down|failing`}},
 	"config-sidecar": {{try: injected("kill", "etcd").selecting("app"), after: 6 * time.Second,

@@ -18,6 +18,8 @@ type meter struct {
 	format.OutcomeMetric
 
 	highest bool
+	// readsRoles is set for the metric role. A node that does not report has its declared role, which proves nothing.
+	readsRoles bool
 	// known has the last amount that each node or workload has reported, until it leaves the lab.
 	known map[string]float64
 	// silent means that the metric is missing because a node that has reported it does not respond.
@@ -35,6 +37,7 @@ func newMeter(text string, highest bool) *meter {
 
 	m := &meter{OutcomeMetric: measure, highest: highest, known: map[string]float64{}}
 	name, _, _ := strings.Cut(text, "{")
+	m.readsRoles = strings.TrimSpace(name) == "role"
 	choosesNodes := func(f series.Filter) bool { return f.Label == "node" || f.Label == "service" }
 	if strings.HasPrefix(name, "stat:") && !slices.ContainsFunc(measure.Filters(), choosesNodes) {
 		if family, err := series.Parse(name); err == nil && !strings.Contains(text, " - ") {
@@ -54,6 +57,11 @@ func (m *meter) forget() {
 func (m *meter) read(s telemetry.Snapshot) (amount float64, measured bool) {
 	if m.Kind("") == series.Quantile { // the percentile that the rest of the screen shows
 		s.Traffic = steadied(s.Traffic)
+	}
+
+	if m.readsRoles && !slices.ContainsFunc(s.Nodes, func(n telemetry.Node) bool { return n.RoleReported }) {
+		m.silent = len(m.known) > 0
+		return 0, false
 	}
 
 	amounts := map[string]float64{}

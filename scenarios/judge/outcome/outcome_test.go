@@ -148,6 +148,15 @@ func TestOwnersAreCountedAsFarAsTheyAreKnown(t *testing.T) {
 	}
 }
 
+func TestALeaderIsOnlyMissingIfMembersReportTheirRoles(t *testing.T) {
+	for reported, want := range map[bool]State{true: Bad, false: Unmeasured} {
+		l := newLab(format.OutcomeFigure{Name: "leaders", Value: "role{role=leader}", BadIf: "== 0", Bad: "no leader"})
+		l.now.Nodes = []telemetry.Node{{Name: "a", Phase: engine.PhaseRunning, Role: "member", RoleReported: reported}}
+		l.run(1)
+		assert.Equal(t, want, l.State())
+	}
+}
+
 func TestAFigureCanTakeTheHighestValueAndWaitBeforeItIsBad(t *testing.T) {
 	l := newLab(format.OutcomeFigure{Name: "lag", Value: "stat:lag", Highest: true, BadIf: "> 5",
 		For: workload.Duration(3 * time.Second), Bad: "{value} behind for {time}", Good: "up to date"})

@@ -25,7 +25,7 @@ func statement(state State, fact, comparison, details string) Statement {
 
 // Statements describes the outcome, the most important fact first. Trouble never stands beside good news.
 func (t *Tracker) Statements() []Statement {
-	const outage = 0.5 // the fraction of failed requests that matters more than any figure
+	const outage = 0.25 // the fraction of failed requests that matters more than any figure
 	var all []Statement
 	for _, f := range t.figures {
 		if s, worthIt := f.statement(); worthIt {

@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/diagram"
 	"github.com/ddsctl/ddsctl/scenarios/judge/outcome"
@@ -102,6 +103,7 @@ func describeNodes(broken []telemetry.Node) sentence {
 
 // activeFaults describes the newest fault, and mentions what else is broken.
 func activeFaults(s telemetry.Snapshot, broken []telemetry.Node) sentence {
+	s.Faults = merged(s.Faults)
 	newest := s.Faults[len(s.Faults)-1]
 	out := describeFault(newest, s.Time)
 	if newest.Expires != nil && !newest.Backstop && !isInstant(newest) {
@@ -119,6 +121,21 @@ func activeFaults(s telemetry.Snapshot, broken []telemetry.Node) sentence {
 		out.forms[long] += ", and " + describeNodes(broken).forms[usual]
 	}
 	return out
+}
+
+// merged returns a single fault in place of several of one kind that halt their nodes. It begins with the last one.
+func merged(all []telemetry.Fault) []telemetry.Fault {
+	one := all[len(all)-1]
+	isOther := func(f telemetry.Fault) bool { return f.Kind != one.Kind }
+	if len(all) == 1 || !fault.TraitsOf(one.Kind).Halts() || slices.ContainsFunc(all, isOther) {
+		return all
+	}
+
+	one.Nodes, one.Expires = nil, nil
+	for _, f := range all {
+		one.Nodes = append(one.Nodes, nodesOf(f)...)
+	}
+	return []telemetry.Fault{one}
 }
 
 func describeChange(c outcome.Change, now time.Time) sentence {
