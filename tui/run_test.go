@@ -145,7 +145,7 @@ func TestFromThePickerThroughAFaultToItsEnd(t *testing.T) {
 			!strings.Contains(text, "requests/s succeed")
 	})
 	press("u")
-	eye(t, screen, "recovery", has("┏ redis-2 ", "requests/s succeed", "no faults"))
+	eye(t, screen, "recovery", has("┏ redis-2 ", "requests/s succeed", "reaches 3 of 3"))
 	press("q")
 	require.NoError(t, <-ended)
 }
