@@ -174,15 +174,20 @@ func (s dashSource) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot,
 	}
 }
 
-// addFromCatalogue adds the guide and the code to the replay of a catalogue lab. If it has no views, it gets the lab's
-// views and outcome.
+// addFromCatalogue adds the guide, the code and the summary to the replay of a catalogue lab. If it has no views, it
+// gets the lab's views and outcome.
 func addFromCatalogue(ctx context.Context, replay *tui.Session) {
 	lab, err := workspace.Read(ctx, replay.Lab)
 	if err != nil {
 		return
 	}
 	replay.Guide, replay.Code = grader.GuideSoFar(lab, progress.New("", nil)), trylist.CodeOf(lab)
-	if replay.Views == nil && lab.Format != nil {
+	if lab.Format == nil {
+		return
+	}
+
+	replay.About = trylist.About(lab.Format)
+	if replay.Views == nil {
 		replay.Views, replay.Outcome = lab.Format.Views, lab.Format.Outcome
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/learn/recording/builtin"
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/trylist"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -21,6 +22,7 @@ import (
 // Frame is a picture of the dashboard at one time of a recording.
 type Frame struct {
 	Title         string
+	About         string // the lab, in one sentence
 	Seen          []telemetry.Snapshot
 	Views         []format.View
 	Outcome       format.Outcome
@@ -65,7 +67,7 @@ func (s Subject) Frames(ctx context.Context, r recording.Recording) ([]Frame, er
 			wide := held
 			wide.Width, wide.Height = 120, 36
 			replayed := wide
-			replayed.Title, replayed.Lesson = "At the main moment", false
+			replayed.Title, replayed.About, replayed.Lesson = "At the main moment", trylist.About(lab.Format), false
 			replayed.Step = &moment.Played{Step: step.Step} // the dashboard, without the card
 			frames = slices.Insert(frames, 1, replayed, wide)
 		}
@@ -80,7 +82,7 @@ func (f Frame) Draw(ctx context.Context, lab string) (*cell.Canvas, *theme.Theme
 		source.Steps = []moment.Played{*f.Step}
 	}
 	o := tui.Options{Session: &tui.Session{Project: lab, Lab: lab, Views: f.Views, Replay: true, Source: source}}
-	o.Session.Outcome = f.Outcome
+	o.Session.Outcome, o.Session.About = f.Outcome, f.About
 	if !f.Lesson {
 		return tui.Still(ctx, o, f.Width, f.Height, len(f.Seen))
 	}
