@@ -85,9 +85,7 @@ func troubles(d Data) [][]piece {
 		case strain.Cause:
 			bad = append(bad, []piece{loud(cell.Bad, "▲ "+n.Name+" "), say(cell.Bad, strain.Text)})
 		case strain.Word == string(symptom.Overload) && len(d.Snapshot.Faults) == 0: // nothing else explains the errors
-			strained = slices.Insert(strained, 0, []piece{say(cell.Warn, strain.Reason)})
-		case strain.Text != "":
-			strained = append(strained, []piece{loud(cell.Warn, n.Name+" "), say(cell.Warn, strain.Text)})
+			strained = append(strained, []piece{say(cell.Warn, strain.Reason)})
 		}
 	}
 	return append(bad, strained...)

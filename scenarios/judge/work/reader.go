@@ -141,7 +141,8 @@ func (r *Reader) readExchange(s telemetry.Snapshot, e telemetry.Exchange) {
 	}
 	sent := s.Time.Add(-e.Duration) // the Exchange's own time is that of the engine's machine
 	r.note(r.historyOf(call), sent, !e.Failed)
-	if call.Name = nameOf(e); !call.IsLink() {
+	call.Name = nameOf(e)
+	if !call.IsLink() {
 		r.note(r.historyOf(call), sent, !e.Failed)
 	}
 	if isUnnamed(e) {

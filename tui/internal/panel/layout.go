@@ -144,7 +144,7 @@ func divide(height int, graph, middle, timeline band) (top, between, bottom int)
 	if hasTimeline {
 		grow(&bottom, min(timeline.wanted, height*2/5))
 	}
-	grow(&top, min(graph.wanted, height*3/5))
+	grow(&top, min(graph.wanted, height/2))
 	if hasTimeline {
 		grow(&bottom, timeline.wanted)
 		grow(&top, graph.wanted)

@@ -110,7 +110,11 @@ func (p *overview) drawResult(r cell.Region, result *card.Card) {
 	const minBoardRows = 12
 	_, rows := result.Canvas(r.W, r.H).Size()
 	if above := r.H - rows; above >= minBoardRows {
-		p.board.Arrange(r.Sub(0, 0, r.W, above), panel.Own{})
+		board := *p.board
+		if found := p.Lab.Recorded.Current().Found; found != nil {
+			board.Since = found.From // the step's preparation would look like an effect
+		}
+		board.Arrange(r.Sub(0, 0, r.W, above), panel.Own{})
 		r = r.Sub(0, above, r.W, rows)
 	}
 	result.Draw(r)
