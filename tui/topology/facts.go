@@ -89,9 +89,6 @@ func (v *View) factsOf(it *item, n *node) []fact {
 	return facts
 }
 
-// halted contains the words for a node that a kind of fault has taken down.
-var halted = map[string]string{"kill": "killed", "stop": "stopped"}
-
 // condition returns the state of a node, unless it is running normally, and its faults.
 func (n *node) condition() (facts []fact) {
 	mark := n.mark()
@@ -114,8 +111,8 @@ func (n *node) condition() (facts []fact) {
 			continue
 		}
 		state.faults = append(state.faults, f.ID)
-		if how, ok := halted[f.Kind]; ok {
-			state.texts = []string{mark.Word + ", " + how, how}
+		if traits := fault.TraitsOf(f.Kind); traits.EndsProcess && !traits.Instant {
+			state.texts = []string{mark.Word + ", " + traits.Participle, traits.Participle}
 		}
 	}
 	if state.texts == nil {
