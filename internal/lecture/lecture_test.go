@@ -41,7 +41,7 @@ func TestEnterLeadsThroughTwoVotesToTheResult(t *testing.T) {
 	r.votes(1, "0")
 	r.keys(enter)
 	r.wait(6 * time.Second)
-	r.shows("RECORDING, not the live lab", "kill redis-2")
+	r.shows("RECORDING, not the live lab", "redis-2: killed")
 	r.wait(longestReplay)
 	r.shows("the room's median", `measured[^%]* 4\d %`, "From a recording")
 	r.keys(enter)
