@@ -28,11 +28,11 @@ func TestTheFirstPageSaysWhatWasMeasured(t *testing.T) {
 			s.Nodes[1].Phase = engine.PhaseExited
 			s.Nodes[1].Health = telemetry.HealthDown
 		},
-		`not measured.*\n.*it is not responding`: func(_ *Model, s *telemetry.Snapshot) {
+		`(?s)\A[^\n]*not measured.*╰─ not measured \(it is not responding\)`: func(_ *Model, s *telemetry.Snapshot) {
 			s.Traffic = nil
 			s.Sources = absent("traffic")
 		},
-		`(?s)links not measured.*faults are not known yet.*not measured yet`: func(_ *Model, s *telemetry.Snapshot) {
+		`(?s)links not measured.*faults are not known yet.*requests .* not measured`: func(_ *Model, s *telemetry.Snapshot) {
 			s.Traffic = nil
 			s.Sources = absent("cgroup")
 		},
@@ -43,7 +43,7 @@ func TestTheFirstPageSaysWhatWasMeasured(t *testing.T) {
 		`Requests are held up \(client at limit\)`: func(_ *Model, s *telemetry.Snapshot) {
 			s.Traffic[0].Steady = &telemetry.Steady{Asked: 100, Achieved: 100, Succeeded: 100, Queued: 80}
 		},
-		`(?s)visitors get no response.*traffic visitors.*page 2: `: func(_ *Model, s *telemetry.Snapshot) {
+		`\A[^\n]*visitors get no response`: func(_ *Model, s *telemetry.Snapshot) {
 			s.Traffic = append(s.Traffic, telemetry.Traffic{Workload: "visitors", Asked: 50, InFlight: 90})
 		},
 		`p99 up to 2s \(last \d+s\) `: func(_ *Model, s *telemetry.Snapshot) {
@@ -51,7 +51,7 @@ func TestTheFirstPageSaysWhatWasMeasured(t *testing.T) {
 			s.Traffic = append(s.Traffic, telemetry.Traffic{Workload: "rare", Steady: rare})
 		},
 		`the wire is down, restore it`: func(_ *Model, s *telemetry.Snapshot) { s.Sources = absent("wire") },
-		`│ links are not measured now +│`: func(m *Model, s *telemetry.Snapshot) {
+		`╰─ links are not measured now ─+╯`: func(m *Model, s *telemetry.Snapshot) {
 			s.Sources = absent("wire")
 			m.commands.Run("scenario run outage") // it runs until its result is read
 		},

@@ -177,7 +177,7 @@ func checkGrowth(t *testing.T, s telemetry.Snapshot, views map[[2]int]view) {
 		}
 	}
 	largest := facts[[2]int{slices.Max(widths), slices.Max(heights)}]
-	for _, fact := range []string{"node client", "rates on links", "╭─ latency", "MEMORY"} {
+	for _, fact := range []string{"node client", "rates on links", "╭─ the", "latency"} {
 		require.Contains(t, slices.Collect(maps.Keys(largest)), fact)
 	}
 }

@@ -118,11 +118,11 @@ func TestAFaultThatAStepWillHealShowsItsAge(t *testing.T) {
 	s.Faults = []telemetry.Fault{{Kind: "kill", Target: "redis-2", Start: start.Add(-2 * time.Second),
 		Expires: new(start.Add(598 * time.Second))}}
 	m.take(s)
-	assert.Contains(t, m.plain(), "kill redis-2 9m58s left")
+	assert.Contains(t, m.plain(), "redis-2 has been dead for 2s (9m58s left)")
 	s.Faults = slices.Clone(s.Faults)
 	s.Faults[0].Backstop = true
 	m.take(s)
-	assert.Contains(t, m.plain(), "kill redis-2 2s ago")
+	assert.Contains(t, m.plain(), "redis-2 has been dead for 2s.")
 }
 
 // BenchmarkViews measures a Snapshot and its frame, once a minute has passed, without views and with two.

@@ -25,7 +25,7 @@ func Notices(r cell.Region, d Data, selected string) {
 			all = append(all, FaultWords(f, d.Now))
 		}
 	}
-	all = slices.Concat(all, troubles(d), blindSpots(d.Snapshot))
+	all = slices.Concat(all, troubles(d), blindSpots(d))
 
 	x := 1
 	for i, pieces := range all {
@@ -43,7 +43,8 @@ func Notices(r cell.Region, d Data, selected string) {
 }
 
 // blindSpots describes what the dashboard cannot or must not show.
-func blindSpots(s telemetry.Snapshot) (all [][]piece) {
+func blindSpots(d Data) (all [][]piece) {
+	s := d.Snapshot
 	switch {
 	case series.Pending(s, "wire"):
 		all = append(all, []piece{say(cell.Dim, "faults are not known yet")})
@@ -52,6 +53,11 @@ func blindSpots(s telemetry.Snapshot) (all [][]piece) {
 	case series.WireLost(s):
 		all = append(all, []piece{loud(cell.Warn, "the wire is down"), say(cell.Dim, ", restore it: "),
 			say(cell.Plain, diagram.RestoreWire(s.Project, s.Attached))})
+	}
+
+	// Without a project, the lab is being changed, and its traffic will be back.
+	if state, more := d.withoutTraffic(); len(s.Traffic) == 0 && s.Project != "" && more != "" {
+		all = append(all, []piece{say(cell.Dim, state+" ("+more+")")})
 	}
 
 	switch {

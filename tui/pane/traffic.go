@@ -93,7 +93,7 @@ func Traffic(r cell.Region, d Data, name string) {
 // withoutTraffic explains why there are no results, and adds the reason or the next step.
 func (d Data) withoutTraffic() (state, more string) {
 	if !series.TrafficUnmeasured(d.Snapshot) {
-		return "no traffic", ": traffic start"
+		return "no traffic", "to send some, type :traffic start"
 	}
 
 	for _, source := range d.Snapshot.Sources {

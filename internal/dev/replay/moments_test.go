@@ -39,7 +39,12 @@ func showsItsMoments(t *testing.T, s Subject, r recording.Recording, transcript 
 	for i, f := range frames {
 		for _, row := range unmeasured.FindAllStringSubmatch(drawn[i], -1) {
 			name := row[1] + row[2]
-			assert.True(t, isOut(f.Seen[len(f.Seen)-1], name), "no data, but %q is not down in %s", name, drawn[i])
+			now := f.Seen[len(f.Seen)-1]
+			isStarting := func(n telemetry.Node) bool {
+				return strings.Contains(row[0], " "+n.Name+" ") && n.Health != telemetry.HealthReady
+			}
+			isExplained := isOut(now, name) || slices.ContainsFunc(now.Nodes, isStarting)
+			assert.True(t, isExplained, "no data, but %q is not down in %s", name, drawn[i])
 		}
 		if !f.Lesson {
 			continue

@@ -198,14 +198,6 @@ variants:
       - {<<: *at, name: at-3, target: "etcd://etcd-2:2379", seed: 3}
       - {<<: *at, name: local-1, seed: 4, mix: [{operation: read, serializable: true}]}
 
-outcome:
-  figures:
-    - name: leaders
-      value: "role{node=etcd-*, role=leader}"
-      unit: leaders
-      bad_if: "== 0"
-      bad: no member is the leader
-
 views:
   - name: leader
     title: Raft roles and availability

@@ -194,7 +194,7 @@ lesson:
       window: 1s
       mark: vault
       main: true
-      text: The paused owner woke up at "healed" and used the vault, although another contender has held the lock in the meantime.
+      text: The paused owner woke up when the pause ended and used the vault, although another contender has held the lock in the meantime.
   - show: What the vault recorded
     view: owners
     needs:
