@@ -18,16 +18,30 @@ func NarrateFault(kind string, targets ...string) string {
 	return strings.NewReplacer("NODE", all, "LINK", LinkWords(all)).Replace(effect)
 }
 
-// LinkWords returns words such as "from a to b" for the target of a fault on links.
+// LinkWords returns words such as "from a to b" for the target of a fault on links. It omits a side that is *.
 func LinkWords(target string) string {
-	if strings.Count(target, "->") > 1 {
+	const everything = "*"
+	from, to, isLink := strings.Cut(target, "->")
+	from, bothWays := strings.CutSuffix(from, "<")
+	if !isLink {
+		to, bothWays = everything, true
+	}
+
+	switch {
+	case strings.Contains(to, "->"):
 		return "on several links"
+	case from == everything && to == everything:
+		return "on all links"
+	case bothWays && from == everything:
+		return "to and from " + to
+	case bothWays && to == everything:
+		return "to and from " + from
+	case bothWays:
+		return fmt.Sprintf("between %s and %s", from, to)
+	case from == everything:
+		return "to " + to
+	case to == everything:
+		return "from " + from
 	}
-	if a, b, both := strings.Cut(target, "<->"); both {
-		return fmt.Sprintf("between %s and %s", a, b)
-	}
-	if a, b, link := strings.Cut(target, "->"); link {
-		return fmt.Sprintf("from %s to %s", a, b)
-	}
-	return "to and from " + target
+	return fmt.Sprintf("from %s to %s", from, to)
 }

@@ -53,23 +53,41 @@ func describeFault(f telemetry.Fault, now time.Time) sentence {
 		return sentence{cell.Warn, [...]string{whole, brief + "," + lasted, shortDelay(f, amount)}}
 	}
 
-	effect := diagram.NarrateFault(f.Kind, f.Target)
-	if !strings.HasPrefix(effect, f.Target) { // a name keeps its case
-		effect = capitalized(effect)
-	}
 	size := ""
 	if amount := cmp.Or(f.Brief, f.Detail); amount != "" {
 		size = " (" + amount + ")"
 	}
+	effect := effectOn(f.Kind, f.Target)
+	place, _ := oneEnd(f.Target)
 	return sentence{cell.Warn, [...]string{
-		effect + size + ", since" + ago(now, f.Start), effect, capitalized(f.Kind) + " fault on " + f.Target,
+		effect + size + ", since" + ago(now, f.Start), effect, effectOn(f.Kind, place),
 	}}
 }
 
-// shortDelay names only the end of a link that the packets go to.
+// effectOn returns a sentence about what a kind of fault does to a target.
+func effectOn(kind, target string) string {
+	effect := diagram.NarrateFault(kind, target)
+	if strings.HasPrefix(effect, target) { // a name keeps its case
+		return effect
+	}
+	return capitalized(effect)
+}
+
+// oneEnd shortens a one-way link to the end that the packets go to or, if they go everywhere, to the other end. It
+// returns any other target as it is, and false.
+func oneEnd(target string) (place string, isOneWay bool) {
+	_, to, isLink := strings.Cut(target, "->")
+	isOneWay = isLink && !strings.ContainsAny(target, "<,")
+	if isOneWay && to != "*" {
+		return "*->" + to, true
+	}
+	return target, isOneWay
+}
+
 func shortDelay(f telemetry.Fault, amount string) string {
-	if _, to, isLink := strings.Cut(f.Target, "->"); isLink && !strings.ContainsAny(f.Target, "<,") {
-		return amount + " delay to " + to
+	place, isOneWay := oneEnd(f.Target)
+	if isOneWay {
+		return amount + " delay " + diagram.LinkWords(place)
 	}
 	return amount + " delay"
 }
