@@ -2,6 +2,7 @@ package mechanism
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -42,6 +43,12 @@ func (v *View) lanes(past history) timed {
 		}
 	}
 
+	for i, l := range lanes {
+		if l.states[len(past)-1].label == noData.text && past.hasLost(l.name) {
+			lanes[i].worst = removed
+		}
+	}
+
 	var remarks []remark
 	if conflict {
 		remarks = []remark{swatch(toneLooks["bad"], "more than one "+v.Exclusive+" at once")}
@@ -53,11 +60,20 @@ func (v *View) lanes(past history) timed {
 	return timed{names: names, tallest: 1, draw: draw}
 }
 
+// removed is the severity of the lane of a node that was scaled away. It is the first to give way to other lanes.
+const removed = -1
+
+// hasLost reports whether the lab has had a node with a name, and no longer has it.
+func (h history) hasLost(node string) bool {
+	has := func(t *table) bool { return t.states[node] != "" }
+	return !has(h.now()) && slices.ContainsFunc(h, has)
+}
+
 // lane has a state for each table.
 type lane struct {
 	name   string
 	states []state
-	worst  int // their highest severity
+	worst  int // their highest severity, or removed
 }
 
 func (l lane) severity() int { return l.worst }

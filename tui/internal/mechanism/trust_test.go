@@ -133,6 +133,23 @@ func TestRowsWithFailuresAreLeftOutLast(t *testing.T) {
 	assert.Contains(t, textOf(canvasOf(p, 2)), "and 3 more, 1 with failures")
 }
 
+func TestTheLaneOfARemovedNodeIsLeftOutFirst(t *testing.T) {
+	shown := func(scaledAway bool) string {
+		return textOf(canvasOf(New(owners).At(run(10, func(second int, s *telemetry.Snapshot) {
+			s.Nodes = []telemetry.Node{node("a", "keys", 1), node("b", "keys", 0), node("c", "keys", 0)}
+			if second >= 5 {
+				s.Nodes[2] = down("c")
+			}
+			if second > 5 && scaledAway {
+				s.Nodes = s.Nodes[:2]
+			}
+		})), 3))
+	}
+	assert.Regexp(t, `(?s)^ a .*owner.*and \d more *\n?$`, shown(true))
+	assert.NotContains(t, shown(true), " c ")
+	assert.Regexp(t, `(?m)^ c .*down`, shown(false))
+}
+
 func TestAShortFailureStaysInALane(t *testing.T) {
 	declared := format.View{Widget: format.WidgetLanes, Tones: map[string]string{"fails": "bad"},
 		Series: []format.Series{{Value: "stat:keys == 1", Row: strings.Repeat("wide ", 5), Part: "fails"},
