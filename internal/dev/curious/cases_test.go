@@ -37,24 +37,24 @@ var knownCases = map[string][]knownCase{
 	"sharded-redis": {{try: switching(injected("kill", "redis-2"), "eject"), after: 10 * time.Second,
 		shows: `(?s)^[^\n]*(succeed| (<?\d(\.\d)?|1\d) % of requests fail).*✗ redis-2.*killed`}},
 	"caching-layer": {{try: injected("kill", "front"), after: 25 * time.Second,
-		shows: `(?s)front page +▚ failed.*traffic visitors`}},
+		shows: `(?s)front page +▚ failed.*│ requests [^\n]*\d % fail.*│ visitors [^\n]* 0/s, peak`}},
 	"ten-percent-experiment": {
 		{try: delayed("nginx->web-v2", "1ms"), after: 15 * time.Second, shows: `(?s)▲ web-v2 .*fails`},
 		{try: delayed("nginx->web-v2", "100ms"), after: 10 * time.Second, shows: `(?s)▲ web-v2 .*fails`},
 		{try: delayed("client->nginx", "20ms"), after: 10 * time.Second, shows: `(?s)▲ web-v2 .*fails`},
-		{try: injected("kill", "web-v2"), after: 12 * time.Second, shows: `both +█ ok \d\d %`},
+		{try: injected("kill", "web-v2"), after: 12 * time.Second, shows: `both +━ ok \d\d %`},
 	},
 	"replicated-shards": {{try: injected("kill", "shard-b-1", "shard-b-2"), after: 8 * time.Second,
 		shows: `(?s)(2 nodes are|shard-b-1 and shard-b-2 have been) dead.*✗ shard-b.*killed`, never: `root is|▲ root`}},
 	"etcd-locks": {{try: injected("pause", "contender-1"), after: 25 * time.Second,
 		shows: `(?s)2 nodes own the lock.*[─━] (9\.\d|1\d)/s [─━].*more than one owner`, never: `is down|failing`}},
 	"config-sidecar": {{try: injected("kill", "etcd").selecting("app"), after: 6 * time.Second,
-		shows: `used by .*client +visitors: p99`, never: `used by .*others:`}},
+		shows: `━ \d+/s  p99 \d+ms ━+╫▶┃ color`, never: `(%|fail)[^│┃\n]*▶┃ color`}},
 	"multi-worker": {
 		{try: injected("kill", "worker"), after: 14 * time.Second, shows: `^.*\d+ videos wait`},
 		{try: try{Title: "too many orders", do: commands("ddsctl traffic set orders --rate 7.5"),
 			undo: commands("ddsctl traffic set orders --rate 0.1", "ddsctl lab scale worker=4")},
-			after: 25 * time.Second, shows: `(?s)^[^\n]*\d\d+ videos wait.*queue backlog \d\d+`},
+			after: 25 * time.Second, shows: `(?s)^[^\n]*\d\d+ videos wait.*│ waiting videos [^\n]* \d\d+ videos`},
 	},
 }
 

@@ -17,6 +17,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -38,13 +39,16 @@ func TestTheDashboardIsTrueInRecordedRuns(t *testing.T) {
 		run := strings.TrimSuffix(file, triesSuffix)
 		t.Run(filepath.Base(run), func(t *testing.T) {
 			t.Parallel()
-			judge(t, run)
+			forged := newForger(filepath.Base(run))
+			judge(t, run, forged.see)
+			forged.check(t)
 		})
 	}
 }
 
-// judge applies the rules to each frame of a saved run. It prints the first frame of a try that breaks a rule.
-func judge(t *testing.T, run string) {
+// judge applies the rules to each frame of a saved run. It prints the first frame of a try that breaks a rule, and
+// passes each frame on to the observers.
+func judge(t *testing.T, run string, observers ...func(try, frame)) {
 	seen, err := recording.Load(run + snapshotsSuffix)
 	require.NoError(t, err)
 	text, err := os.ReadFile(run + triesSuffix)
@@ -65,6 +69,10 @@ func judge(t *testing.T, run string) {
 					f.selected, f.wide)
 			}
 		}
+		for _, see := range observers {
+			see(one, f)
+		}
+
 		judged++
 		rejected += min(len(wrong), 1)
 		if harmed(f.Snapshot) || strings.HasPrefix(one.Title, casePrefix) { // a case names its harm
@@ -82,7 +90,6 @@ func judge(t *testing.T, run string) {
 
 // eachFrame draws a run in dashboards of several sizes, and passes on the frames that belong to a try.
 func eachFrame(t *testing.T, seen recording.Recording, tries []try, see func(try, frame)) {
-	const viewWidth = 80
 	declared, err := labs.Open(t.Context(), seen.Snapshots[0].Lab, labs.Options{})
 	require.NoError(t, err)
 	source := tui.Recording{Replay: record.Replay{Recorded: seen.Snapshots}}
@@ -98,17 +105,16 @@ func eachFrame(t *testing.T, seen recording.Recording, tries []try, see func(try
 		options := tui.Options{Session: session, Still: true, SelectedAt: selectedAt}
 		require.NoError(t, tui.Film(t.Context(), options, width, height, len(seen.Snapshots), each))
 	}
-	screens := func(selectedAt func(time.Time) string, width, height int) map[time.Time]string {
-		all := map[time.Time]string{}
-		film(selectedAt, width, height, func(canvas *cell.Canvas, at time.Time) {
-			all[at] = canvas.Encode(&cell.Palette{Plain: true})
-		})
+	screens := func(selectedAt func(time.Time) string, width, height int) map[time.Time]shot {
+		all := map[time.Time]shot{}
+		film(selectedAt, width, height, func(canvas *cell.Canvas, at time.Time) { all[at] = shotOf(canvas) })
 		return all
 	}
 
 	small := screens(nil, 80, 24)
 	selected := screens(selecting, 80, 24)
-	wide := screens(selecting, viewWidth*max(len(seen.Views), 2), 40)
+	width, height := sizeForAll(seen.Views)
+	wide := screens(selecting, width, height)
 
 	memory, taken := topology.NewMemory(), 0
 	film(nil, 120, 40, func(canvas *cell.Canvas, at time.Time) {
@@ -121,12 +127,48 @@ func eachFrame(t *testing.T, seen recording.Recording, tries []try, see func(try
 		}
 
 		f := frame{Snapshot: seen.Snapshots[taken-1], seen: seen.Snapshots[:taken], views: seen.Views,
-			strains: memory.Strains(), small: small[at], selected: selected[at], wide: wide[at]}
+			strains: memory.Strains(), small: small[at].text, selected: selected[at].text, wide: wide[at].text}
+		f.highlighted = selected[at].highlights > small[at].highlights
 		f.next = seen.Snapshots[min(taken, len(seen.Snapshots)-1)]
 		f.last = taken == len(seen.Snapshots) || !seen.Snapshots[taken].Time.Before(one.Ended)
 		f.read(canvas)
 		see(one, f)
 	})
+}
+
+// shot is the text of a screen, and the number of cells that have the colours of a selection.
+type shot struct {
+	text       string
+	highlights int
+}
+
+func shotOf(canvas *cell.Canvas) shot {
+	s, all := shot{text: canvas.Encode(&cell.Palette{Plain: true})}, canvas.All()
+	for y := range all.H {
+		for x := range all.W {
+			if style := canvas.At(x, y).Style; style.FG == cell.Focus || style.BG == cell.Chosen {
+				s.highlights++
+			}
+		}
+	}
+	return s
+}
+
+// sizeForAll returns the size of a screen that has room for all views.
+func sizeForAll(views []format.View) (width, height int) {
+	const viewWidth, viewHeight = 80, 12
+	height = 32 // for the topology and the outcome
+	for _, v := range views {
+		if isInTimeline(v) {
+			height += viewHeight
+		} else {
+			width += viewWidth
+		}
+	}
+	if width > 0 { // the views without a time axis stand side by side
+		height += viewHeight
+	}
+	return max(width, 2*viewWidth), height
 }
 
 func tryAt(tries []try, at time.Time) (try, bool) {

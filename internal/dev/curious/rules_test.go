@@ -22,7 +22,7 @@ const showWithin = 3 * time.Second
 type frame struct {
 	telemetry.Snapshot
 	text    string
-	picture string   // the topology, without the line of faults below it
+	picture string   // the topology, without the notices on its frame
 	alarmed []string // the nodes in it whose symbol is red or yellow
 	strains map[string]topology.Strain
 	last    bool                 // of its try
@@ -31,6 +31,7 @@ type frame struct {
 	views   []format.View
 	// The same moment at 80x24, without and with a selected node, and with it on a screen that has all views.
 	small, selected, wide string
+	highlighted           bool // the selection is visible at 80x24
 }
 
 var (
@@ -45,7 +46,7 @@ func (f *frame) read(canvas *cell.Canvas) {
 	const top = 3 // the header, the tabs and the panel's title
 	f.text = canvas.Encode(&cell.Palette{Plain: true})
 	lines := strings.Split(f.text, "\n")
-	bottom := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, "╰") }) - 1
+	bottom := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, "╰") })
 	for y := top; y < bottom; y++ {
 		f.picture += lines[y] + "\n"
 		for _, at := range nodeTitle.FindAllStringSubmatchIndex(lines[y], -1) {

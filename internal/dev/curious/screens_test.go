@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -20,38 +21,43 @@ var (
 	healthyPiece = regexp.MustCompile(`━|═|─`)
 )
 
-// panel returns the rows inside the panel with a title, or nil if the screen has none.
-func panel(screen, title string) (rows []string) {
-	const distinct = 30 // a narrow panel shortens its title
-	start := "╭ " + title[:min(len(title), distinct)]
-	lines := strings.Split(strings.ReplaceAll(screen, "╭─ ", "╭ "), "\n")
-	top := slices.IndexFunc(lines, func(line string) bool { return strings.Contains(line, start) })
-	if top < 0 {
-		return nil
-	}
+func hidesNothing(_ try, f frame) bool {
+	with, without := partsOf(f.selected), partsOf(f.small)
+	isWhole := strings.Contains(with.below, "─ "+timelineTitle) && with.shows(f.views[0])
 
-	before, _, _ := strings.Cut(lines[top], start)
-	for _, line := range lines[top+1:] {
-		if !strings.HasPrefix(line, "│") {
-			break
-		}
-		if strings.Count(lines[top], "╭") > 1 {
-			line = strings.Split(line, "││")[strings.Count(before, "╭")]
-		}
-		rows = append(rows, strings.Trim(line, "│ "))
-	}
-	return rows
+	return f.highlighted && strings.Contains(f.selected, "q quit") && isWhole && with.below == without.below &&
+		keepsFigures(figuresIn(without.topology), figuresIn(with.topology))
 }
 
-func hidesNothing(_ try, f frame) bool {
-	figures := func(screen string) []string {
-		return linkFigure.FindAllString(strings.Join(panel(screen, "topology"), "\n"), -1)
-	}
-	view := panel(f.selected, f.views[0].Title)
+// figure is a rate in the topology, and its place.
+type figure struct {
+	text string
+	x, y int
+}
 
-	return f.selected != f.small && strings.Contains(f.selected, "q quit") &&
-		len(view) > 0 && slices.Equal(view, panel(f.small, f.views[0].Title)) &&
-		slices.Equal(figures(f.selected), figures(f.small))
+func figuresIn(topology string) (all []figure) {
+	for y, line := range strings.Split(topology, "\n") {
+		for _, at := range linkFigure.FindAllStringIndex(line, -1) {
+			all = append(all, figure{line[at[0]:at[1]], cell.Width(line[:at[0]]), y})
+		}
+	}
+	return all
+}
+
+// keepsFigures reports whether each figure is still at its link. It may make room for the errors and the p99.
+func keepsFigures(before, after []figure) bool {
+	const maxColumns, maxRows = 16, 1
+	for _, old := range before {
+		i := slices.IndexFunc(after, func(f figure) bool {
+			dx, dy := f.x-old.x, f.y-old.y
+			return f.text == old.text && max(dx, -dx) <= maxColumns && max(dy, -dy) <= maxRows
+		})
+		if i < 0 {
+			return false
+		}
+		after = slices.Delete(after, i, i+1)
+	}
+	return len(after) == 0
 }
 
 // since returns the Snapshots of the last period.
@@ -97,7 +103,7 @@ func (f *frame) rowsOfUsers(v format.View) map[string][]string {
 
 func viewsAgreeWithClient(_ try, f frame) bool {
 	for _, v := range f.views {
-		lines := panel(f.wide, v.Title)
+		lines := f.rowsOf(v)
 		if len(lines) == 0 {
 			return false
 		}
@@ -105,6 +111,7 @@ func viewsAgreeWithClient(_ try, f frame) bool {
 			continue
 		}
 
+		lines = slices.DeleteFunc(lines, earlierBar.MatchString)
 		for row, workloads := range f.rowsOfUsers(v) {
 			start := strings.TrimLeft(row+" ", " ")
 			for _, line := range lines {
@@ -141,6 +148,7 @@ func (f *frame) rowAgrees(v format.View, drawn string, workloads []string) bool 
 }
 
 var (
+	earlierBar  = regexp.MustCompile(` \d\w+ ago$`)
 	resultOfBar = regexp.MustCompile(` [\d.]+k?/s( [↑↓].*)?$`)
 	failedPiece = regexp.MustCompile(`(▚|failed|get an error)[^━═─▒]*`)
 )

@@ -29,6 +29,8 @@ var everydayWords = []string{"check", "exercise", "guide", "lesson", "question",
 var (
 	internalWords = regexp.MustCompile(`(?i)\b(try list|moments?|result cards?|placebo|guardrails?|snapshots?)\b`)
 	code          = regexp.MustCompile("(?s)```.*?```|`[^`]*`")
+	// topologyAtRest matches what a transcript has between the tabs and the title of the first panel.
+	topologyAtRest = regexp.MustCompile(`(?s)At rest, .*? 1overview [^\n]*\n(.*?)\n─ `)
 )
 
 func repositoryFile(t *testing.T, path string) string {
@@ -81,7 +83,7 @@ func firstLesson(t *testing.T) (lab *labs.Lab, pages []string) {
 	}
 	require.GreaterOrEqual(t, results, 5)
 
-	picture := regexp.MustCompile(`(?s)╭─ topology[^\n]*\n(.*?)\n╰`).FindStringSubmatch(strings.Join(frames, ""))
+	picture := topologyAtRest.FindStringSubmatch(strings.Join(frames, ""))
 	require.NotNil(t, picture)
 	pages[0] += picture[1]
 	return lab, pages
