@@ -269,7 +269,7 @@ func TestTheKeysOfARunningTrialSayWhatTheyDo(t *testing.T) {
 	require.Contains(t, f.m.plain(), "enter turn on next")
 
 	key(tea.KeyEnter)
-	require.Regexp(t, `(?m)^ · "eject dead shards" is queued: it follows this trial `, f.m.plain())
+	require.Regexp(t, `─ the last .* · "eject dead shards" is queued: it follows this trial`, f.m.plain())
 	require.NotContains(t, f.m.plain(), "enter turn")
 	key(tea.KeyEnter)
 	require.Contains(t, f.m.plain(), `"eject dead shards" is already being turned on`)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	tea "charm.land/bubbletea/v2"
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs/format"
@@ -157,4 +158,35 @@ func TestAWaterfallOfALiveLabHasItsRequestsAlsoInThePast(t *testing.T) {
 	r.pass(40)
 	press(r.Model, "b b")
 	require.Regexp(t, drawn, r.plain())
+}
+
+func TestKeysChangeTheSpeedOfAReplay(t *testing.T) {
+	snapshots := recorded(t, "sharded-redis")
+	o := replayed(snapshots, theme.Options{})
+	waits := make(chan time.Duration, 1)
+	wait := func(ctx context.Context, d time.Duration) error {
+		select {
+		case waits <- d:
+		case <-ctx.Done():
+		}
+		<-ctx.Done()
+		return ctx.Err()
+	}
+	o.Session.Source = Recording{Replay: record.Replay{Recorded: snapshots, Speed: 1, Wait: wait}}
+	m := New(t.Context(), o)
+	defer m.Close()
+	m.screen.Width, m.screen.Height = 120, 36
+	m.take(snapshots[0])
+	gap := <-waits
+	require.Contains(t, m.plain(), "< > speed")
+
+	for _, step := range []struct {
+		key, note string
+		wait      time.Duration
+	}{{"<", "0.5× speed", 2 * gap}, {"<", "0.25× speed", 4 * gap}, {">", "0.5× speed", 2 * gap}} {
+		m.update(tea.KeyPressMsg{Code: rune(step.key[0]), Text: step.key})
+		require.Equal(t, step.wait, <-waits)
+		require.Contains(t, m.plain(), step.note)
+		require.False(t, m.lab.Feed.Paused())
+	}
 }

@@ -92,6 +92,9 @@ type linkName struct{ from, to string }
 // Memory is the structure of a lab: its nodes and links. Its version changes together with the structure,
 // but not if a node dies or a rate changes.
 type Memory struct {
+	// Ignored are the workloads whose requests are not those of users. A client's box leaves them out.
+	Ignored []string
+
 	nodes   map[string]*node
 	links   map[linkName]*link
 	order   []*node // clients first, then by service and number
@@ -118,9 +121,9 @@ func NewMemory() *Memory {
 
 // Reset forgets everything, so that Update can start again at an earlier Snapshot. Views keep their settings.
 func (m *Memory) Reset() {
-	version, updates := m.version, m.updates
+	old := *m
 	*m = *NewMemory()
-	m.version, m.updates = version+1, updates+1
+	m.Ignored, m.version, m.updates = old.Ignored, old.version+1, old.updates+1
 }
 
 // Update processes a Snapshot.

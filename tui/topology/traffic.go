@@ -1,6 +1,8 @@
 package topology
 
 import (
+	"slices"
+
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/diagram"
 	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
@@ -14,8 +16,11 @@ func (m *Memory) traffic(all []telemetry.Traffic) {
 	for _, t := range all {
 		stalled := diagram.Stalled(t)
 		t = t.Steadied()
-		if client := m.nodes[t.Client]; client != nil {
+		client := m.nodes[t.Client]
+		if client != nil {
 			client.workloads++
+		}
+		if client != nil && !slices.Contains(m.Ignored, t.Workload) {
 			client.achieved += t.Achieved
 			client.errs += t.Achieved - t.Succeeded
 			client.p99 = max(client.p99, t.Latency.P99)

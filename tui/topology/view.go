@@ -43,6 +43,9 @@ func NewView(m *Memory) *View {
 	return &View{memory: m, folds: map[string]bool{}, members: map[cell.Rect]string{}}
 }
 
+// Folds returns how often the user has folded or unfolded replicas.
+func (v *View) Folds() int { return v.changes }
+
 // Selected returns the name of the selected node, or "" if none is selected.
 func (v *View) Selected() string {
 	if v.memory.nodes[v.selected] == nil {

@@ -49,6 +49,7 @@ var (
 	failsInTopLine  = regexp.MustCompile(`([<\d.]+) % of requests fail|All requests fail`)
 	failsInTimeline = regexp.MustCompile(`[█░] ([<\d.]+) % fail`)
 	failsInClient   = regexp.MustCompile(`(?m)^[│║ ]*[╭┏] (?:\S )?client .*\n[│║ ]*[│┃] ?(?:([<\d.]+) % fail|all fail)`)
+	deadBox         = regexp.MustCompile(`✗|! \S+ kill`) // the second until the engine has reported the node's end
 	deadInTopLine   = regexp.MustCompile(`  (\S+) (?:has been|is) dead`)
 )
 
@@ -83,7 +84,7 @@ func (o overview) disagreements() (found []string, compared int) {
 		expect(inTimeline == "" && inClient == "", "only the top line is healthy")
 	}
 	if dead := deadInTopLine.FindStringSubmatch(o.topLine); dead != nil {
-		expect(strings.Contains(o.boxes, "✗"), "no box is dead")
+		expect(deadBox.MatchString(o.boxes), "no box is dead")
 	}
 	return found, compared
 }

@@ -106,7 +106,10 @@ func activeFaults(s telemetry.Snapshot, broken []telemetry.Node) sentence {
 	s.Faults = merged(s.Faults)
 	newest := s.Faults[len(s.Faults)-1]
 	out := describeFault(newest, s.Time)
-	if newest.Expires != nil && !newest.Backstop && !isInstant(newest) {
+	if isBeingRepaired(newest, s) {
+		names := nodesOf(newest)
+		out = plain(cell.Warn, counted(names)+plural.Form(len(names), " is", " are")+" coming back")
+	} else if newest.Expires != nil && !newest.Backstop && !isInstant(newest) {
 		left := " (" + numfmt.Duration(max(newest.Expires.Sub(s.Time), 0)) + " left)"
 		out.forms[long] += left
 		out.forms[usual] += left
@@ -121,6 +124,20 @@ func activeFaults(s telemetry.Snapshot, broken []telemetry.Node) sentence {
 		out.forms[long] += ", and " + describeNodes(broken).forms[usual]
 	}
 	return out
+}
+
+// isBeingRepaired reports whether the nodes of a fault that keeps them down run again. The fault is listed until they
+// are ready. In its first moments, they may simply not have been seen to end yet.
+func isBeingRepaired(f telemetry.Fault, s telemetry.Snapshot) bool {
+	const seenWithin = 3 * time.Second
+	running := 0
+	for _, n := range s.Nodes {
+		isNew := n.Health == telemetry.HealthStarting || s.Time.Sub(f.Start) >= seenWithin
+		if slices.Contains(nodesOf(f), n.Name) && n.Phase == engine.PhaseRunning && isNew {
+			running++
+		}
+	}
+	return fault.TraitsOf(f.Kind).KeepsDown() && running == len(nodesOf(f))
 }
 
 // merged returns a single fault in place of several of one kind that halt their nodes. It begins with the last one.

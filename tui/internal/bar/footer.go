@@ -69,7 +69,7 @@ func (b Bars) message() (symbol rune, ink cell.Ink, text string) {
 	return '✓', cell.Good, j.Command()
 }
 
-// drawMessage draws a message in the footer or, if that leaves no room for the keys, on the bottom edge of the page.
+// drawMessage draws a message in the footer or, if that leaves no room for the keys, on an edge of the page.
 func (b Bars) drawMessage(footer cell.Region, symbol rune, text string, style cell.Style) {
 	const around, minHintsWidth = 4, 62
 	width := min(cell.Width(text)+around, footer.W)
@@ -79,12 +79,19 @@ func (b Bars) drawMessage(footer cell.Region, symbol rune, text string, style ce
 		b.drawHints(footer.Sub(width+1, 0, footer.W-width-1, 1))
 	} else {
 		b.drawHints(footer)
-		line = roomOnEdge(b.Screen.Canvas(), b.Screen.Height-2, width)
+		line = b.placeOnPage(width)
 		line.Fill(0, 0, line.W, 1, cell.Banner)
 	}
 
 	line.Set(1, 0, symbol, style.With(cell.Bold))
 	line.Text(3, 0, text, style, line.W-around)
+}
+
+func (b Bars) placeOnPage(width int) cell.Region {
+	if edge := b.Screen.Edge(); edge.W > 0 {
+		return edge.Sub(max(edge.W-width, 0), 0, min(width, edge.W), 1)
+	}
+	return roomOnEdge(b.Screen.Canvas(), b.Screen.Height-2, width)
 }
 
 // roomOnEdge returns the place for a message in the last row of a page. If that is the edge of one panel, the message

@@ -151,6 +151,7 @@ func (f *Feed) absorb(s telemetry.Snapshot, shown func(telemetry.Snapshot) telem
 		s = shown(s)
 	}
 	f.Snapshot, f.Period = AlignSnapshot(s, f.timeline.shown)
+	f.Memory.Ignored = f.Session.Outcome.Ignore
 	f.Memory.UpdateWith(s, f.Snapshot)
 	f.Outcome.Add(f.Snapshot)
 }

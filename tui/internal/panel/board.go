@@ -23,6 +23,9 @@ type Board struct {
 	Unfocused bool
 	// Since is the time before which the timeline and the view show nothing, or zero.
 	Since time.Time
+
+	setting  setting // for which division was chosen
+	division division
 }
 
 // NewBoard returns the board of a page.
@@ -47,9 +50,12 @@ func (b *Board) Arrange(r cell.Region, own Own) (list, text cell.Region) {
 	if at.timeline.H > 0 {
 		title, aside := timeline.Title()
 		if at.middle.H == 0 {
-			aside = b.withViewKey(aside)
+			aside = b.withViewKey(aside, at.timeline.W)
 		}
 		timeline.Draw(b.Section(at.timeline, title, aside, false))
+	}
+	if at.timeline.H > 0 && !b.framed() { // the last row is the axis
+		b.Screen.OfferEdge(r.Sub(0, r.H-at.timeline.H, r.W, 1))
 	}
 	return at.list, at.middle
 }
@@ -71,12 +77,14 @@ func (b *Board) Section(r cell.Region, title, aside string, focused bool) cell.R
 	return r.Sub(0, 1, r.W, r.H-1)
 }
 
-// withViewKey adds the key that brings up the next view, if the lab has a choice.
-func (b *Board) withViewKey(aside string) string {
-	if len(b.Lab.Views.All) < 2 || b.Lab.ViewsWithheld() {
+// withViewKey adds the key that brings up the next view, if the lab has a choice, and a panel of a width has room.
+func (b *Board) withViewKey(aside string, width int) string {
+	const margins = 2
+	both := strings.TrimSpace(aside + "   v: next view")
+	if len(b.Lab.Views.All) < 2 || b.Lab.ViewsWithheld() || cell.Width(both)+margins > width/2 {
 		return aside
 	}
-	return strings.TrimSpace(aside + "   v: next view")
+	return both
 }
 
 // drawViews draws as many views side by side as have room. They are given by their positions among the lab's views.
@@ -88,7 +96,7 @@ func (b *Board) drawViews(r cell.Region, views []int) {
 		left, right := r.W*i/len(views), r.W*(i+1)/len(views)
 		for _, p := range b.Lab.Pictures(view, 1, b.Since) {
 			if i == len(views)-1 {
-				p.Aside = b.withViewKey(p.Aside)
+				p.Aside = b.withViewKey(p.Aside, right-left)
 			}
 			p.Draw(b.Section(r.Sub(left, 0, right-left, r.H), p.Title, p.Aside, false))
 		}

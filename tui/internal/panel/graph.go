@@ -4,17 +4,13 @@ package panel
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
-	"github.com/ddsctl/ddsctl/tui/internal/lab"
-	"github.com/ddsctl/ddsctl/tui/internal/mechanism"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
-	"github.com/ddsctl/ddsctl/tui/pane"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
 
@@ -72,18 +68,3 @@ func legends(s telemetry.Snapshot, period time.Duration) []string {
 
 // MinViewWidth is the width below which the bars of a view have no room for their labels.
 const MinViewWidth = 56
-
-// DrawView draws a view below a line with its title.
-func DrawView(r cell.Region, p mechanism.Picture) {
-	styled.Rule(r, p.Title, p.Aside, cell.First)
-	p.Draw(r.Sub(0, 1, r.W, r.H-1))
-}
-
-// TrafficTitle returns the title for the results of the chosen workload. If there are several, others has their names
-// after a hint on how to choose one.
-func TrafficTitle(l *lab.Lab, how string) (title, others string) {
-	if names := (pane.Data{Snapshot: l.Feed.Snapshot, History: l.Feed.History}).Workloads(); len(names) > 1 {
-		others = how + ": " + strings.Join(names, " ")
-	}
-	return strings.TrimSpace("traffic " + l.Workload.Name), others
-}

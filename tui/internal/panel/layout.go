@@ -52,10 +52,72 @@ const (
 	minViewRows  = 4
 )
 
-// layout divides a region. It depends on the terminal, on the lab's design and on the user's keys, but not on the
-// lab's health, so that no panel moves when a fault begins.
-func (b *Board) layout(r cell.Region, own Own, views shownViews, timeline Timeline) (at places) {
-	frame := 1
+// listPlace is what the page's list stands beside.
+type listPlace int
+
+const (
+	noList listPlace = iota
+	besideGraph
+	besideGraphAndMiddle
+	besideTimeline
+	insteadOfTimeline // in a narrow terminal
+)
+
+// division is the height of the three bands, and the place of the list.
+type division struct {
+	top, middle, bottom int
+	list                listPlace
+}
+
+// setting is what may change the division once the lab has had a fault: the terminal, the user's keys and the design.
+type setting struct {
+	width, height, nodes, folds int
+	own                         Own
+	view                        *mechanism.View // the chosen one
+	hasGraph, framed, withheld  bool
+}
+
+// layout divides a region. A fault can bring new links and rows, for which the topology and the view would like more
+// room. They do not get it, so that no panel moves.
+func (b *Board) layout(r cell.Region, own Own, views shownViews, timeline Timeline) places {
+	now := setting{
+		width: r.W, height: r.H, nodes: len(b.Lab.Feed.Memory.Names()), folds: b.Lab.Graph.Folds(), own: own,
+		hasGraph: b.HasGraph(), framed: b.framed(), withheld: b.Lab.ViewsWithheld(),
+	}
+	if all := b.Lab.Views; all.Chosen < len(all.All) {
+		now.view = all.All[all.Chosen]
+	}
+
+	if now != b.setting || len(b.Lab.Feed.History.Faults) == 0 {
+		b.setting, b.division = now, b.divide(r, own, views, timeline)
+	}
+	return b.division.places(r, own.ListWidth)
+}
+
+func (d division) places(r cell.Region, listWidth int) places {
+	rest, below := max(r.W-listWidth, 0), d.top+d.middle
+	at := places{
+		graph: r.Sub(0, 0, r.W, d.top), middle: r.Sub(0, d.top, r.W, d.middle), timeline: r.Sub(0, below, r.W, d.bottom),
+	}
+
+	switch d.list {
+	case noList:
+	case besideGraph:
+		at.graph, at.list = r.Sub(0, 0, rest, d.top), r.Sub(rest, 0, listWidth, d.top)
+	case besideGraphAndMiddle:
+		at.graph, at.middle = r.Sub(0, 0, rest, d.top), r.Sub(0, d.top, rest, d.middle)
+		at.list = r.Sub(rest, 0, listWidth, below)
+	case besideTimeline:
+		at.timeline, at.list = r.Sub(0, below, rest, d.bottom), r.Sub(rest, below, listWidth, d.bottom)
+	case insteadOfTimeline:
+		at.timeline, at.list = cell.Region{}, at.timeline
+	}
+	return at
+}
+
+// divide asks the panels what they need, and chooses their rows and the place of the list.
+func (b *Board) divide(r cell.Region, own Own, views shownViews, timeline Timeline) (d division) {
+	frame, narrow := 1, b.Screen.Tier() != screen.Graph
 	if b.framed() {
 		frame = 2
 	}
@@ -65,36 +127,33 @@ func (b *Board) layout(r cell.Region, own Own, views shownViews, timeline Timeli
 		rows = 1 + len(b.Lab.Feed.Memory.Names())
 	}
 	graph := band{minGraphRows, min(rows, r.H) + frame}
-	if own.ListRows > 0 && b.Screen.Tier() == screen.Graph {
+	least, wanted := timeline.Rows()
+	switch {
+	case own.ListRows == 0:
+	case narrow:
+		least, wanted = min(least, own.ListRows), own.ListRows
+		graph.wanted = min(graph.wanted, r.H-own.TextRows-wanted-frame)
+	default:
 		graph.wanted = max(graph.wanted, min(own.ListRows+frame, r.H/3))
 	}
-	least, wanted := timeline.Rows()
-	narrow := b.Screen.Tier() != screen.Graph
-	if narrow && own.ListRows > 0 {
-		least, wanted = min(least, own.ListRows), own.ListRows
-	}
-	top, middle, bottom := divide(r.H, graph, b.middle(r.H, frame, own, views), band{least + frame, wanted + frame})
-
-	at.graph, at.middle = r.Sub(0, 0, r.W, top), r.Sub(0, top, r.W, middle)
-	at.timeline = r.Sub(0, top+middle, r.W, bottom)
-	if own.ListWidth == 0 {
-		return at
-	}
+	middle := b.middle(r.H, frame, own, views)
+	d.top, d.middle, d.bottom = shareRows(r.H, graph, middle, band{least + frame, wanted + frame})
 
 	const comfortableText = 80
-	rest := max(r.W-own.ListWidth, 0)
-	switch {
-	case narrow && bottom > 0: // it takes the place of the timeline
-		at.timeline, at.list = cell.Region{}, at.timeline
-	case rest >= comfortableText && b.graphFits(rest, top, frame):
-		at.graph, at.middle = r.Sub(0, 0, rest, top), r.Sub(0, top, rest, middle)
-		at.list = r.Sub(rest, 0, own.ListWidth, top+middle)
-	case bottom == 0 || b.graphFits(rest, top, frame):
-		at.graph, at.list = r.Sub(0, 0, rest, top), r.Sub(rest, 0, own.ListWidth, top)
+	switch rest := r.W - own.ListWidth; {
+	case own.ListWidth == 0:
+	case d.bottom == 0:
+		d.list = besideGraph
+	case narrow:
+		d.list = insteadOfTimeline
+	case !b.graphFits(rest, d.top, frame):
+		d.list = besideTimeline
+	case rest >= comfortableText:
+		d.list = besideGraphAndMiddle
 	default:
-		at.timeline, at.list = r.Sub(0, top+middle, rest, bottom), r.Sub(rest, top+middle, own.ListWidth, bottom)
+		d.list = besideGraph
 	}
-	return at
+	return d
 }
 
 // middle returns the band between the topology and the timeline. It is as high for each of the lab's views.
@@ -124,10 +183,10 @@ func (b *Board) graphFits(width, height, frame int) bool {
 	return !b.HasGraph() || columns <= width || (columns*3/5 <= width && b.Lab.Graph.Fits(width, height))
 }
 
-// divide shares out the rows among the three bands. Each gets the least that it needs, as far as there are rows: the
+// shareRows shares out the rows among the three bands. Each gets the least that it needs, as far as there are rows: the
 // topology first, and the timeline last. The topology and the timeline then grow to their usual shares, and then to
 // what they want.
-func divide(height int, graph, middle, timeline band) (top, between, bottom int) {
+func shareRows(height int, graph, middle, timeline band) (top, between, bottom int) {
 	grow := func(rows *int, to int) { *rows += min(max(to-*rows, 0), height-top-between-bottom) }
 	whole := func(rows *int, to int) {
 		if to <= height-top-between-bottom {

@@ -34,6 +34,7 @@ type frame struct {
 	cursor  *tea.Cursor
 	moving  cell.Region
 	animate func(cell.Region)
+	edge    cell.Region
 }
 
 // Overlay is a window above the page that has the keyboard focus. Esc closes it.
@@ -58,6 +59,12 @@ func (s *Screen) Begin() cell.Region {
 
 // Canvas returns the last frame. The next one reuses it.
 func (s *Screen) Canvas() *cell.Canvas { return s.frame.canvas }
+
+// OfferEdge names a row that a message can cover, in place of the last row of the page.
+func (s *Screen) OfferEdge(row cell.Region) { s.frame.edge = row }
+
+// Edge returns the row that the page has offered. It is empty if there is none.
+func (s *Screen) Edge() cell.Region { return s.frame.edge }
 
 // Release leaves the canvas of the last frame to those who have it.
 func (s *Screen) Release() { s.frame = frame{canvas: cell.New(0, 0)} }

@@ -110,7 +110,7 @@ func (p *overview) drawResult(r cell.Region, result *card.Card) {
 	const minBoardRows = 12
 	_, rows := result.Canvas(r.W, r.H).Size()
 	if above := r.H - rows; above >= minBoardRows {
-		board := *p.board
+		board := *p.board // the usual one keeps its layout
 		if found := p.Lab.Recorded.Current().Found; found != nil {
 			board.Since = found.From // the step's preparation would look like an effect
 		}

@@ -3,11 +3,11 @@ package traffic
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
-	"github.com/ddsctl/ddsctl/tui/internal/panel"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
@@ -17,8 +17,11 @@ type traffic struct{ page.Env }
 func New(env page.Env) page.Page { return traffic{env} }
 
 func (p traffic) Draw(r cell.Region) {
-	title, others := panel.TrafficTitle(p.Lab, "tab")
-	pane.TrafficView(p.Screen.Panel(r, title, others), p.Lab.Data(), p.Lab.Workload.Name)
+	d, chosen, others := p.Lab.Data(), p.Lab.Workload.Name, ""
+	if names := d.Workloads(); len(names) > 1 {
+		others = "tab: " + strings.Join(names, " ")
+	}
+	pane.TrafficView(p.Screen.Panel(r, strings.TrimSpace("traffic "+chosen), others), d, chosen)
 }
 
 func (p traffic) Keys() []keymap.Binding {
