@@ -126,7 +126,7 @@ func TestTheFirstPageIsLegibleAtEverySize(t *testing.T) {
 		})
 		t.Run("each number has a label or a unit", func(t *testing.T) {
 			for _, v := range views {
-				header, _, _ := strings.Cut(v.frame, "▸ replay")
+				header, _, _ := strings.Cut(v.frame, "▸")
 				require.Empty(t, bareNumbers(header+"\n"+strings.Join(v.graph, "\n")), "\n%s", v.frame)
 			}
 		})
@@ -134,12 +134,13 @@ func TestTheFirstPageIsLegibleAtEverySize(t *testing.T) {
 }
 
 var (
-	headings      = regexp.MustCompile(`╭─ \w+|  [A-Z]{2,}\b|\b(p50|p99\.9|max|errors) `)
+	headings      = regexp.MustCompile(`─ (topology|the last) |\b(requests|latency) +\d`)
 	rateOnLink    = regexp.MustCompile(`\d(k| msg)?/s`)
+	rateInBox     = regexp.MustCompile(`gets [\d.]+k?/s`) // where a link has no room for it
 	shortenedName = regexp.MustCompile(`[\w-]+…[\w-]`)
 )
 
-// facts returns what a view shows: whole names, the kinds of figures on links, panels, and columns.
+// facts returns what a view shows: whole names, the kinds of figures on links, panels, and charts.
 func (v view) facts(s telemetry.Snapshot) map[string]bool {
 	facts := map[string]bool{}
 	words := strings.FieldsFunc(strings.Join(v.graph, " "), func(r rune) bool { return r == ' ' || r > '~' })
@@ -152,10 +153,10 @@ func (v view) facts(s telemetry.Snapshot) map[string]bool {
 		}
 	}
 	for _, heading := range headings.FindAllString(v.around, -1) {
-		facts[strings.TrimSpace(heading)] = true
+		facts[strings.Trim(heading, "─ 0123456789")] = true
 	}
-	if rateOnLink.MatchString(v.between) {
-		facts["rates on links"] = true
+	if rateOnLink.MatchString(v.between) || rateInBox.MatchString(strings.Join(v.graph, "\n")) {
+		facts["rates"] = true
 	}
 	return facts
 }
@@ -177,7 +178,7 @@ func checkGrowth(t *testing.T, s telemetry.Snapshot, views map[[2]int]view) {
 		}
 	}
 	largest := facts[[2]int{slices.Max(widths), slices.Max(heights)}]
-	for _, fact := range []string{"node client", "rates on links", "╭─ the", "latency"} {
+	for _, fact := range []string{"node client", "rates", "the last", "requests", "latency"} {
 		require.Contains(t, slices.Collect(maps.Keys(largest)), fact)
 	}
 }

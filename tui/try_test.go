@@ -55,7 +55,7 @@ func justOpened(t *testing.T) *tryFixture {
 		case "heal":
 			f.lab.Heal("f1")
 		default:
-			fmt.Fprintln(out, "color: blue\n2\n3\n4\n5\nthe end")
+			fmt.Fprintln(out, "color: blue\n2\n3\n4\n5\n6\n7\n8\nthe end")
 		}
 		return nil
 	}
@@ -180,7 +180,7 @@ func TestALabIsBrokenAndFixedFromItsList(t *testing.T) {
 	press(f.m, "down enter")
 	require.GreaterOrEqual(t, len(f.m.lab.Feed.History.Times), charted)
 	f.pass(8*time.Second, nil)
-	require.Regexp(t, `(?s)shop \[eject\][^%\n]*\n.*✗ redis-2.*requests by shard.*● eject dead shards`+
+	require.Regexp(t, `(?s)shop \[eject\][^%\n]*\n.*● eject dead shards.*✗ redis-2`+
 		`.*proxy.yml \+ mode: eject.*injected it again.*u undo`, f.m.plain())
 
 	require.NotContains(t, f.m.plain(), "→", "without an experiment, nothing is credited to the switch")
@@ -281,7 +281,7 @@ func TestTypedCommandsShowTheirOutputAndAreRecalled(t *testing.T) {
 	f := newTryFixture(t)
 	for _, line := range []string{"lab exec etcd /ddsctl node etcd-client get app/config", "curl URL", "$ ls -l"} {
 		f.enter(line)
-		require.Regexp(t, `(?s)redis-3.*color: blue.*o: \d+ more lines?.*the last `, f.m.plain())
+		require.Regexp(t, `(?s)redis-3.*color: blue.*o: 2 more lines.*the last `, f.m.plain())
 		press(f.m, "o")
 		require.Contains(t, f.m.plain(), "the end")
 		press(f.m, "esc esc")

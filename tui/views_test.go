@@ -115,8 +115,8 @@ func TestARecordingCarriesItsViews(t *testing.T) {
 func TestAFaultThatAStepWillHealShowsItsAge(t *testing.T) {
 	m, lab := viewing(t, nil, 120, 36)
 	s := lab.Next()
-	s.Faults = []telemetry.Fault{{Kind: "kill", Target: "redis-2", Start: start.Add(-2 * time.Second),
-		Expires: new(start.Add(598 * time.Second))}}
+	s.Faults = []telemetry.Fault{{Kind: "kill", Target: "redis-2", Start: s.Time.Add(-2 * time.Second),
+		Expires: new(s.Time.Add(598 * time.Second))}}
 	m.take(s)
 	assert.Contains(t, m.plain(), "redis-2 has been dead for 2s (9m58s left)")
 	s.Faults = slices.Clone(s.Faults)

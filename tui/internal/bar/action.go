@@ -108,7 +108,7 @@ func activeFaults(s telemetry.Snapshot, broken []telemetry.Node) sentence {
 	out := describeFault(newest, s.Time)
 	if isBeingRepaired(newest, s) {
 		names := nodesOf(newest)
-		out = plain(cell.Warn, counted(names)+plural.Form(len(names), " is", " are")+" coming back")
+		out = plain(cell.Warn, counted(names)+plural.Form(len(names), " is", " are")+" starting again")
 	} else if newest.Expires != nil && !newest.Backstop && !isInstant(newest) {
 		left := " (" + numfmt.Duration(max(newest.Expires.Sub(s.Time), 0)) + " left)"
 		out.forms[long] += left
@@ -126,18 +126,16 @@ func activeFaults(s telemetry.Snapshot, broken []telemetry.Node) sentence {
 	return out
 }
 
-// isBeingRepaired reports whether the nodes of a fault that keeps them down run again. The fault is listed until they
-// are ready. In its first moments, they may simply not have been seen to end yet.
+// isBeingRepaired reports whether the nodes of a fault that keeps them down are starting again. The fault is listed
+// until they are ready.
 func isBeingRepaired(f telemetry.Fault, s telemetry.Snapshot) bool {
-	const seenWithin = 3 * time.Second
-	running := 0
+	starting := 0
 	for _, n := range s.Nodes {
-		isNew := n.Health == telemetry.HealthStarting || s.Time.Sub(f.Start) >= seenWithin
-		if slices.Contains(nodesOf(f), n.Name) && n.Phase == engine.PhaseRunning && isNew {
-			running++
+		if n.Health == telemetry.HealthStarting && slices.Contains(nodesOf(f), n.Name) {
+			starting++
 		}
 	}
-	return fault.TraitsOf(f.Kind).KeepsDown() && running == len(nodesOf(f))
+	return fault.TraitsOf(f.Kind).KeepsDown() && starting == len(nodesOf(f))
 }
 
 // merged returns a single fault in place of several of one kind that halt their nodes. It begins with the last one.
