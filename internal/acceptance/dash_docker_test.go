@@ -16,6 +16,13 @@ import (
 	"github.com/ddsctl/ddsctl/lib/ostest"
 )
 
+const (
+	// firstTab is on the screen for as long as the dashboard shows a lab.
+	firstTab = "1overview"
+	// allSucceed matches a top line that reports traffic without errors.
+	allSucceed = `\A.*All ([1-9][\d.]* requests/s|requests) succeed`
+)
+
 // dashScreen is a separate tmux server that runs the dashboard.
 type dashScreen struct {
 	t      *testing.T
@@ -105,26 +112,26 @@ func TestDashInATerminal(t *testing.T) {
 		" dash; echo left with $?; stty -a; exec sleep 600'")
 	s.shows("the dashboard", "ddsctl ")
 	if !strings.Contains(s.text(), "choose a lab") { // exactly one other lab is running, and was opened
-		s.shows("that lab", "topology")
+		s.shows("that lab", firstTab)
 		s.keys("L")
 	}
 	s.shows("the picker", `choose a lab`)
 	s.keys(":")
 	s.keys("-l", "lab up sharded-redis --free-ports --name "+project)
 	s.keys("Enter")
-	s.shows("the lab's topology", project+`(?s).*topology.*redis-2`)
-	s.shows("traffic without errors", `errors (0|0\.[0-9]|<0\.1) %`)
+	s.shows("the lab's topology", project+`(?s).*twemproxy spreads keys.*╭ redis-2 `)
+	s.shows("traffic without errors", allSucceed)
 
 	s.keys("Tab", "Tab", "Tab") // client, redis-1, redis-2
 	s.shows("the selected shard", `┏ redis-2 `)
 	s.keys("x")
 	s.shows("the command", `ddsctl fault inject kill.* redis-2`)
 	s.shows("the dead shard", `✗ redis-2`)
-	s.shows("the errors", `errors [1-9][0-9]* %`)
+	s.shows("the errors", `\A.*redis-2 has been dead.* [1-9]\d* % of requests fail`)
 	s.keys("u")
+	s.shows("the end of the fault", `\A.*redis-2 ended`) // an active fault would come first
 	s.shows("the healed shard", `[╭┏] redis-2 `)
-	s.shows("recovery", `errors (0|0\.[0-9]|<0\.1) %`)
-	s.shows("no fault", `no faults`)
+	s.shows("recovery", allSucceed)
 
 	quick := filepath.Join(t.TempDir(), "quick.yaml")
 	require.NoError(t, os.WriteFile(quick, []byte(quickScenario), 0o600))
@@ -149,7 +156,7 @@ func TestDashInATerminal(t *testing.T) {
 	require.NotContains(t, s.text(), "pause redis-2")
 	s.shows("that the terminal echoes again", `[^-]echo\b`) // stty shows it shortly after the exit
 	s.shows("that the terminal reads lines again", `[^-]icanon`)
-	require.NotContains(t, s.text(), "topology", "the screen is restored")
+	require.NotContains(t, s.text(), firstTab, "the screen is restored")
 	out, err := down()
 	require.NoError(t, err, string(out))
 }
@@ -164,13 +171,13 @@ func TestDashGivesTheTerminalBackOnSIGTERM(t *testing.T) {
 	pid := filepath.Join(t.TempDir(), "pid")
 	s := newDashScreen(t,
 		"env LANG=C.UTF-8 TERM=xterm-256color sh -c '"+program+" dash --replay "+recording+" & echo $! > "+pid+"; fg 2>/dev/null || wait; echo left; stty -a; exec sleep 600'")
-	s.shows("the dashboard", `topology`)
+	s.shows("the dashboard", firstTab)
 	number, err := os.ReadFile(pid)
 	require.NoError(t, err)
 	require.NoError(t, exec.Command("kill", "-TERM", strings.TrimSpace(string(number))).Run())
 	s.shows("the end", `left`)
 	s.shows("that the terminal reads lines again", `[^-]icanon`)
-	require.NotContains(t, s.text(), "topology")
+	require.NotContains(t, s.text(), firstTab)
 }
 
 func TestCtrlZSuspendsTheDashboardIfAShellCanResumeIt(t *testing.T) {
@@ -182,17 +189,17 @@ func TestCtrlZSuspendsTheDashboardIfAShellCanResumeIt(t *testing.T) {
 	dash := buildStatic(t) + " dash --replay " + recording
 	s := newDashScreen(t, "env LC_ALL=C.UTF-8 HISTFILE= bash --norc")
 	s.keys(dash, "Enter")
-	s.shows("the dashboard", `topology`)
+	s.shows("the dashboard", firstTab)
 	s.keys("C-z")
 	s.shows("the shell", `Stopped`)
-	require.NotContains(t, s.text(), "topology")
+	require.NotContains(t, s.text(), firstTab)
 	s.keys("fg", "Enter")
-	s.shows("the dashboard again", `topology`)
+	s.shows("the dashboard again", firstTab)
 	s.keys("?")
 	s.shows("that keys work", `fg returns`)
 
 	s.tmux("new-window", dash)
-	s.shows("a dashboard without a shell", `topology`)
+	s.shows("a dashboard without a shell", firstTab)
 	s.keys("C-z")
 	s.shows("why it stays", `no shell that could resume`)
 }

@@ -186,8 +186,7 @@ func TestDashSaysThatTheEngineIsLostAndFindsItAgain(t *testing.T) {
 	run("lab", "up", lab)
 	s := newDashScreen(t,
 		fmt.Sprintf("env LANG=C.UTF-8 TERM=xterm-256color %s %s dash lost-and-found; echo left with $?; exec sleep 600", strings.Join(environment, " "), program))
-	const flowing = `All [1-9][0-9]*(\.[0-9])? requests/s succeed`
-	s.shows("traffic", flowing)
+	s.shows("traffic", allSucceed)
 	s.shows("that all is live", `● live`)
 
 	engine.stop()
@@ -195,7 +194,8 @@ func TestDashSaysThatTheEngineIsLostAndFindsItAgain(t *testing.T) {
 	require.NotContains(t, s.text(), "● live")
 	engine.start()
 	s.shows("that it is found again", `● live`)
-	s.shows("traffic again", flowing)
+	s.shows("traffic again", allSucceed)
+	s.keys("3")
 	s.shows("the node's state", `● web +ready`)
 	s.keys("q")
 	s.shows("the end", `left with 0`)

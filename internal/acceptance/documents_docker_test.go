@@ -326,7 +326,7 @@ func (r *reader) enter(ts *testscript.TestScript, line string) (output string) {
 		}
 		return ""
 	case dash:
-		shows(`[^├└]● [a-z]`, time.Minute) // a node; the try list and its designs are there before any data
+		shows(`╭ ?[a-z]`, time.Minute) // the box of a node; the panels and the try list are there before any data
 		s.press("q")
 	case strings.HasPrefix(line, "ddsctl learn"):
 		shows(`Enter: continue`, 10*time.Minute) // the lab starts first

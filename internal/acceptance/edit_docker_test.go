@@ -84,7 +84,7 @@ func TestBrokenEditsAreUndoneInALaterDashboardAndTheLabKeepsItsChanges(t *testin
 	edit("haproxy-probe.cfg", "s/maxconn 10 /maxconn 11 /")
 	s.shows("the edit", `(?s)\[probe, copy\].*✓ ddsctl lab apply.*maxconn 11`)
 	edit("haproxy-probe.cfg", "s/maxconn 11 /maxcon 11 /")
-	s.shows("the balancer's error", `╭ ✗ ddsctl lab apply`)
+	s.shows("the balancer's error", `╭─ ✗ ddsctl lab apply`)
 	edit("compose.yaml", "s/^services:/services: [/")
 	s.shows("the error in the Compose file", `e corrects \S+compose.yaml`)
 	s.tmux("kill-server")

@@ -80,7 +80,7 @@ func TestTheReadmeAndTheFirstLabWorkAsTyped(t *testing.T) {
 		if line == "ddsctl learn" {
 			s.sees(lab+` is running`, `next: `+lab, `Enter: continue`)
 			s.press("\r")
-			s.seesWithin(10*time.Minute, `step \d+ of`, lab+` +● \d`, `Enter: continue`)
+			s.seesWithin(10*time.Minute, `step \d+ of`, lab+` +All \d+ requests/s succeed`, `Enter: continue`)
 			s.press("q\r")
 		}
 		typed++

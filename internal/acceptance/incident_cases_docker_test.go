@@ -117,6 +117,7 @@ func (r *responder) investigate(faults ...[]string) expect.Run {
 		assert.NotContains(r.t, text, "↯")
 		for _, words := range slices.DeleteFunc(faults, func(words []string) bool { return words == nil }) {
 			assert.NotRegexp(r.t, `\b`+words[0]+` +`+regexp.QuoteMeta(words[1]), text)
+			assert.NotContains(r.t, text, words[1]+" has been ", "the dashboard's top line names the fault")
 		}
 	}
 	var run expect.Run

@@ -232,7 +232,7 @@ func TestTheDashboardAndLessonsUseTheEngineThatHostNames(t *testing.T) {
 	flags := []string{"--host", u.client.Address(), "--runtime", "docker"}
 
 	s := u.screen(40, 120, elsewhere, append(flags, "dash", u.name)...)
-	s.waitFor(`topology(?s).*store`)
+	s.waitFor(firstTab + `(?s).*╭ ?store`)
 	s.press(":")
 	s.press("fault inject pause store --for 2s\r")
 	require.Eventually(t, func() bool {

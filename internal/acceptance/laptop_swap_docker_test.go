@@ -117,7 +117,8 @@ func (u *user) compareFiguresWithLoad() {
 	assert.Less(t, *idle.Memory, int64(memory/5))
 
 	file := filepath.Join(t.TempDir(), "frame.txt")
-	u.run("dash", u.name, "--after", "30s", "--size", "120x40", "--snapshot", file)
+	const narrow = "79x24" // the overview then has a table of the nodes, with their CPU and memory
+	u.run("dash", u.name, "--after", "30s", "--size", narrow, "--snapshot", file)
 	frame, err := os.ReadFile(file)
 	require.NoError(t, err)
 	t.Logf("\n%s", frame)

@@ -97,7 +97,7 @@ func TestALessonOnOneScreen(t *testing.T) {
 	measures("{inject: [pause, store]}, {wait: 50s}")
 
 	s := u.screen(24, 80, noColor, "learn", "--trust", folder)
-	s.sees(`step 1 of 4`, `A shop\.`, `╭ web `, `Enter: continue`)
+	s.sees(`step 1 of 4`, `A shop\.`, `[╭▶] web `, `Enter: continue`)
 	s.press("!test -t 0 && test -t 1 && echo a $((1+1))nd program has the terminal && head -n 1 && sleep 1\r")
 	s.sees(`a 2nd program has the terminal`)
 	s.press("\r")
@@ -120,7 +120,7 @@ func TestALessonOnOneScreen(t *testing.T) {
 	finish := func(s *screen, last string) {
 		s.sees(`step 4 of 4`, `Enter: run it`)
 		s.press("\r")
-		s.sees(`store +running`, `Enter: continue`)
+		s.sees(`(?m)^ {1,12}store +running`, `Enter: continue`) // the output, and not the topology
 		s.press("s\r")
 		s.sees(`Shop is finished`, `10 of the 10 labs`, last)
 	}

@@ -98,6 +98,7 @@ func playTryList(t *testing.T, slug string) {
 	// Later faults may be in the way of an undo command.
 	if first := slices.IndexFunc(entries, func(e format.Try) bool { return e.Undo != "" }); first >= 0 {
 		for _, e := range slices.Backward(entries[first:]) {
+			s.chooseEntry(e.Label) // the list may have no room for all entries
 			if lasts(e) {
 				s.pressEntry(e.Label)
 			} else if e.Undo != "" && strings.Contains(s.text(), "$ "+e.Label) { // u undoes the last command
@@ -109,7 +110,7 @@ func playTryList(t *testing.T, slug string) {
 }
 
 // entryPattern matches a label, and none that only begins with it.
-func entryPattern(label string) string { return regexp.QuoteMeta(label) + `(  | ?[│▸])` }
+func entryPattern(label string) string { return regexp.QuoteMeta(label) + `(?m: *$)` }
 
 func (s dashScreen) isOn(e format.Try) bool {
 	return regexp.MustCompile(`● ` + entryPattern(e.Label)).MatchString(s.text())
@@ -125,22 +126,34 @@ func (s dashScreen) runEntry(e format.Try) {
 		<-time.After(effectTime)
 		screen = s.text()
 	} else {
-		screen = screen[strings.LastIndex(screen, "\n╭")+1:]
+		screen = resultPanel.FindString(screen)
 	}
 	fmt.Printf("== %s (%s)\n%s", e.Label, took, screen)
 }
 
+// resultPanel matches the panel that shows how an action has ended.
+var resultPanel = regexp.MustCompile(`(?m)^╭─ [✓✗] .*\n(│.*\n)+╰.*\n`)
+
+// failedPanel begins the panel of an action that has failed.
+const failedPanel = "\n╭─ ✗ "
+
 // pressEntry moves the cursor to an entry, runs it, and waits for its end.
 func (s dashScreen) pressEntry(label string) {
 	s.startEntry(label)
-	s.shows("the result of "+label, `(?m)^╭ [✓✗] .*\n(│.*\n)+╰.*\n.*choose`)
-	if screen := s.text(); strings.HasPrefix(screen[strings.LastIndex(screen, "\n╭"):], "\n╭ ✗") {
+	s.shows("the result of "+label, resultPanel.String()+`(?s:.*)↑↓ choose`)
+	if screen := s.text(); strings.Contains(screen, failedPanel) {
 		s.t.Errorf("%q has failed:\n%s", label, screen)
 	}
 }
 
 // startEntry moves the cursor to an entry, and runs it.
 func (s dashScreen) startEntry(label string) {
+	s.chooseEntry(label)
+	s.keys("Enter")
+}
+
+// chooseEntry opens the list without an earlier result, and moves the cursor to an entry.
+func (s dashScreen) chooseEntry(label string) {
 	if strings.Contains(s.text(), "↑↓ choose") {
 		s.keys("i")
 		s.hides("open list", "↑↓ choose")
@@ -148,27 +161,25 @@ func (s dashScreen) startEntry(label string) {
 	s.keys("i")
 	s.shows("the open list", "↑↓ choose")
 
-	cursor := regexp.MustCompile(`▸[├└]?\S (.{22})`)
+	cursor := regexp.MustCompile(`▸[├└]?\S (.+)`)
 	for range 2 * trylist.MaxEntries { // with two experiments
 		s.shows("the cursor", cursor.String())
-		at := cursor.FindStringSubmatch(s.text())[1]
-		if strings.TrimSpace(at) == label {
+		at := strings.TrimSpace(cursor.FindStringSubmatch(s.text())[1])
+		if at == label {
 			break
 		}
 		s.keys("Down")
-		s.hides("cursor on "+at, `▸[├└]?\S `+regexp.QuoteMeta(at))
+		s.hides("cursor on "+at, `▸[├└]?\S `+entryPattern(at))
 	}
 	require.Regexp(s.t, `▸[├└]?\S `+entryPattern(label), s.text())
-
-	s.keys("Enter")
 }
 
 // undo presses u after an entry that is no switch, and waits for the end of its undo line.
 func (s dashScreen) undo(label string) {
 	s.keys("u")
 	s.hides("result of "+label, "u undoes it")
-	s.shows("the end of the undo", `(?m)^╭ [✓✗] `)
-	assert.NotContains(s.t, s.text(), "\n╭ ✗", "undoing %q has failed", label)
+	s.shows("the end of the undo", resultPanel.String())
+	assert.NotContains(s.t, s.text(), failedPanel, "undoing %q has failed", label)
 }
 
 func TestSwitchesFollowTheLabAndAnEditorWindowIsNotAwaited(t *testing.T) {
@@ -219,14 +230,14 @@ func TestAFixBeatsACommentUnderTheSameDeadShard(t *testing.T) {
 	s.startEntry("kill a shard")
 	s.shows("the first row", control)
 	s.startEntry("eject dead shards")
-	s.shows("the fix", `(?s)\[eject\].*kill redis-1.*`+control+`.*eject dead shards`+cured+
+	s.shows("the fix", `(?s)\[eject\].*redis-1 (is|has been) dead.*`+control+`.*eject dead shards`+cured+
 		`.*\+ auto_eject_hosts: true`)
 	s.keys("u")
 	s.shows("the control's second trial", `a fixed ring .* left`)
 	s.shows("its end", control)
 
 	edit("perhaps")
-	s.shows("the proxy's error", `(?s)╭ ✗ ddsctl lab apply.*auto_eject_hosts`)
+	s.shows("the proxy's error", `(?s)╭─ ✗ ddsctl lab apply.*auto_eject_hosts`)
 	s.keys("u")
 	s.shows("the lab as it was", `a fixed ring .* left`)
 	s.shows("the end of its trial", control)
@@ -235,9 +246,9 @@ func TestAFixBeatsACommentUnderTheSameDeadShard(t *testing.T) {
 	require.Contains(t, string(kept), "auto_eject_hosts: perhaps")
 
 	edit("false # a note")
-	s.shows("that a comment is no design", `(?s)\[copy\].*kill redis-1.*Your edit has no effect`)
+	s.shows("that a comment is no design", `(?s)\[copy\].*redis-1 (is|has been) dead.*Your edit has no effect`)
 	edit("true")
-	s.shows("the user's fix", `(?s)\[copy\].*kill redis-1.*auto_eject_hosts false → true`+cured+
+	s.shows("the user's fix", `(?s)\[copy\].*redis-1 (is|has been) dead.*auto_eject_hosts false → true`+cured+
 		`.*\+ auto_eject_hosts: true`)
 	s.pressEntry("write a key") // the copy has the catalogue's commands, so they need no trust
 	enter("lab exec redis-2 redis-cli ping")
