@@ -40,8 +40,8 @@ func TestASceneGoesFromTheHealthyLabToItsMomentAndItsCure(t *testing.T) {
 		last := len(frames) - 1
 		text := func(i int) string { return textOf(frames[i].Canvas) }
 		assert.NotRegexp(t, `%|/s`, text(0), "the figures are covered")
-		assert.Contains(t, text(healthy), "no faults")
-		assert.NotContains(t, text(healthy), "down")
+		assert.Regexp(t, `^.*All .*succeed`, text(healthy))
+		assert.NotRegexp(t, `down|dead|kill|✗`, text(healthy))
 		assert.Contains(t, text(last-1), "kill")
 		assert.NotContains(t, text(last-1), s.answered.step.Card.Sentence[:20])
 		assert.Contains(t, text(last), s.answered.step.Card.Sentence[:20])
@@ -94,7 +94,7 @@ func TestEveryLabHasASceneThatStandsAloneAndKeepsItsAnswer(t *testing.T) {
 			card, err := s.card(t.Context())
 			require.NoError(t, err)
 			assert.Regexp(t, `\pL{3}`, textOf(card), "its picture in the gallery is empty")
-			assert.NotRegexp(t, `▸ replay|the metrics return|no faults`, textOf(card))
+			assert.NotRegexp(t, `▸ replay|the metrics return`, textOf(card))
 		})
 	}
 }
