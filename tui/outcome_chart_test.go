@@ -81,7 +81,7 @@ var queueViews = []format.View{
 func TestWaitingRequestsLeaveNoGapAndMakeNoSpike(t *testing.T) {
 	_, lines := drawnTimeline(charted(t, Session{}, 41, slowShop), 100, 7)
 	assert.Regexp(t, `^ requests +10/s ▇+ `, lines[1], "the users have sent 10 requests in each second")
-	assert.Regexp(t, `^ +0 ░+▒+[▁-▇▒]*█+[▁-▇]*░+$`, lines[3], "served, waiting, failed, served")
+	assert.Regexp(t, `^ +0 ░+▒+[▁-▇▒]*█+[▁-▇]*░+ ▒ waited earlier$`, lines[3], "served, waiting, failed, served")
 
 	_, lines = drawnTimeline(charted(t, Session{}, 24, slowShop), 100, 7)
 	assert.Regexp(t, `▒ 40 waiting$`, lines[1])
@@ -272,4 +272,25 @@ func TestAControlThatWasNotSeenIsNotDrawn(t *testing.T) {
 	_, legend := timelineOf(m).Title()
 	_, lines := drawnTimeline(m, 160, 16)
 	assert.NotRegexp(t, `[⣀⠤⠒⠉]|control`, legend+strings.Join(lines, "\n"))
+}
+
+func TestPastWaitingAndFailuresHaveAKey(t *testing.T) {
+	_, lines := drawnTimeline(charted(t, Session{}, 41, slowShop), 100, 12)
+	assert.Regexp(t, `(?s)█ failed earlier.*▒ waited earlier`, strings.Join(lines, "\n"))
+
+	_, lines = drawnTimeline(charted(t, Session{}, 19, slowShop), 100, 12)
+	assert.NotContains(t, strings.Join(lines, "\n"), "earlier")
+}
+
+func TestAFaultKeepsItsTargetInPlaceOfItsEnding(t *testing.T) {
+	m := charted(t, Session{}, 41, func(second int, s *telemetry.Snapshot) {
+		for from, target := range map[int]string{10: "config-manager", 22: "shop"} {
+			if second >= from && second < from+2 {
+				began := start.Add(time.Duration(from) * time.Second)
+				s.Faults = []telemetry.Fault{{ID: target, Kind: "kill", Target: target, Start: began}}
+			}
+		}
+	})
+	_, lines := drawnTimeline(m, 100, 7)
+	assert.Regexp(t, `kill con.*ger .*kill shop`, lines[0])
 }

@@ -153,3 +153,60 @@ func TestEventsMentionHelpersOnlyIfTheyFail(t *testing.T) {
 	}
 	assert.Equal(t, []string{"the wire helper exited with code 1", "db started"}, texts)
 }
+
+func TestTheTopLineNamesBothOfTwoFaults(t *testing.T) {
+	l := newStoryLab(t, 170)
+	l.inject(telemetry.Fault{Kind: "kill", Target: "queue"})
+	l.now.Faults = append(l.now.Faults,
+		telemetry.Fault{ID: "f2", Kind: "delay", Target: "web->db", Delay: time.Second, Start: l.now.Time})
+	assert.Regexp(t, `queue has been dead for 2s\. 1s delay from web to db`, l.run(2))
+
+	l.now.Faults = l.now.Faults[:1]
+	assert.Contains(t, l.run(2), "queue has been dead for 4s. The 1s delay ended 1s ago")
+	assert.NotContains(t, l.run(10), "delay")
+}
+
+func TestAnEntryOfTheTryListIsNamedOnlyIfTroubleFollowsIt(t *testing.T) {
+	l := newStoryLab(t, 150)
+	l.lab.Feed.Ran("empty the cache", l.now.Time)
+	assert.NotContains(t, l.run(1), "You ran")
+	assert.Contains(t, l.plain(), "↓ empty the cache")
+
+	l.serve(60, 30, 0)
+	l.run(2)
+	l.lab.Feed.Ran("look up a number", l.now.Time)
+	assert.Contains(t, l.run(1), `You ran "empty the cache" 4s ago. 50 % of requests fail`)
+
+	l.now.Concealed = true
+	l.run(1)
+	assert.NotContains(t, l.plain(), "empty the cache")
+}
+
+func TestTheTimelineMarksANewRateExceptInAnIncident(t *testing.T) {
+	for _, concealed := range []bool{false, true} {
+		l := newStoryLab(t, 150)
+		l.now.Concealed = concealed
+		l.serve(90, 90, 0)
+		l.run(3)
+		assert.Equal(t, !concealed, strings.Contains(l.plain(), "↓ users set to 90/s"), l.plain())
+	}
+}
+
+func TestAFewFailuresAreNotBlamedOnTheStartOfANode(t *testing.T) {
+	l := newStoryLab(t, 150)
+	l.now.Nodes[0].ID = "new"
+	l.serve(60, 30, 0)
+	assert.Contains(t, l.run(2), "db started")
+	l.serve(60, 60, 0)
+	l.run(5)
+	l.serve(60, 59, 0)
+	assert.Equal(t, "shop 1.7 % of requests fail ● live", l.run(1), "five calm seconds prove no rise")
+}
+
+func TestALaterFaultIsNotComparedWithTheTimeBeforeEarlierTrouble(t *testing.T) {
+	l := newStoryLab(t, 150)
+	l.serve(60, 60, 26)
+	assert.Contains(t, l.run(8), "26 orders wait, up from 0")
+	l.inject(telemetry.Fault{Kind: "kill", Target: "queue"})
+	assert.Contains(t, l.run(2), "26 orders wait ●")
+}

@@ -64,8 +64,8 @@ type LessonStep struct {
 	Moment *Moment `json:"moment,omitempty" yaml:"moment,omitempty" wording:"true"`
 	// NeedsTerminal marks a question that can only be answered with commands. Lectures and recordings skip it.
 	NeedsTerminal bool `json:"needs_terminal,omitempty" yaml:"needs_terminal,omitempty" wording:"true"`
-	// Event is one sentence on what the steps of a numeric question have done to the lab, if that is no fault. A
-	// lecture shows it during the measurement.
+	// Event is one sentence on what a step's first command, or the steps of a numeric question, have done to the lab,
+	// if that is no fault. A replay shows it, and so does a lecture during the measurement of a question.
 	Event string `json:"event,omitempty" yaml:"event,omitempty" jsonschema:"maxLength=78" wording:"true"`
 	// Variant is the variant that the commands need. Default: the lab without a variant.
 	Variant string `json:"variant,omitempty" yaml:"variant,omitempty"`
@@ -142,8 +142,8 @@ func (c *check) lectureKeys(at string, s LessonStep, question *Predict) {
 	if s.NeedsTerminal && question == nil {
 		c.add(strict.Join(at, "needs_terminal"), "lectures skip only questions: leave it out")
 	}
-	if s.Event != "" && (question == nil || question.Number == nil) {
-		c.add(strict.Join(at, "event"), "only a numeric question has an event: leave it out")
+	if s.Event != "" && s.Show == "" && (question == nil || question.Number == nil) {
+		c.add(strict.Join(at, "event"), "only a show step or a numeric question has an event: leave it out")
 	}
 }
 

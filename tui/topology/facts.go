@@ -141,7 +141,7 @@ func (n *node) marked() (facts []fact) {
 func failing(share float64) []string {
 	const everything = 0.995
 	if share >= everything {
-		return []string{"all fail", "✗100%"}
+		return []string{"all fail", "fails"}
 	}
 	percent := numfmt.Percent(share)
 	return []string{percent + " fail", tight(percent) + " fail", "✗" + tight(percent)}

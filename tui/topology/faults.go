@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/diagram"
 )
@@ -23,9 +24,13 @@ func amountOf(f telemetry.Fault) string {
 
 // faultFact names a fault in a box. where follows its amount if there is room.
 func faultFact(f telemetry.Fault, where string, ink cell.Ink) fact {
-	words := faultWords(f)
+	words, word := faultWords(f), f.Kind
+	if traits := fault.TraitsOf(f.Kind); traits.Halts() && !traits.Instant {
+		word = cmp.Or(traits.Participle, word)
+		words = string(FaultSymbol(f.Kind)) + " " + word
+	}
 	brief := strings.TrimSpace(words + " " + amountOf(f))
-	texts := []string{strings.TrimSpace(words+" "+f.Detail) + where, brief + where, brief, words, f.Kind}
+	texts := []string{strings.TrimSpace(words+" "+f.Detail) + where, brief + where, brief, words, word}
 	return fact{texts: texts, style: cell.In(ink).With(cell.Bold), faults: []string{f.ID}}
 }
 

@@ -15,7 +15,7 @@ var toolKinds = []string{"etcdctl", "certs"}
 const parked = -2
 
 // toolWord follows the name of a tool.
-const toolWord = "a tool"
+const toolWord = "runs commands"
 
 func (n *node) isTool() bool { return slices.Contains(toolKinds, n.Kind) }
 

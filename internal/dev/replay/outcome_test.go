@@ -22,6 +22,7 @@ import (
 var startWithTheirProblem = map[string]string{
 	"concurrent-updates":     "overwrite an update",
 	"faas-2fa":               "sent twice",
+	"faas-decorator":         "need a cold start",
 	"faas-signup":            "given up",
 	"hot-shard":              "of requests fail",
 	"leaf-count":             "of queries are slow",
@@ -84,6 +85,11 @@ func tellsItsStory(t *testing.T, s Subject, r recording.Recording) {
 
 	assert.Equal(t, outcome.Bad, atMain.State(), line)
 	assert.NotContains(t, line, "succeed")
+	if event := main.Step.Event; event != "" {
+		wide := main
+		wide.Width = 160
+		assert.Contains(t, topLine(t, s, wide), event)
+	}
 	assert.Regexp(t, `\d|All requests fail|no response`, strings.TrimPrefix(line, " "+s.Lab), "the consequence")
 	if len(main.Seen[len(main.Seen)-1].Faults) > 0 {
 		assert.Regexp(t, `(dead|frozen|cut|delay|active).*\. \S`, line, "80 columns keep the fault and the consequence")

@@ -36,7 +36,7 @@ func (r Recording) Played(declared []moment.Step) (played []moment.Played) {
 		if judged.IsZero() && p.Moment == nil {
 			continue
 		}
-		p.To = cmp.Or(judged, begun)
+		p.To, p.EventAt = cmp.Or(judged, begun), r.eventAt(p.Step, begun, verdict)
 		if p.Moment != nil {
 			found, err := moment.Find(*p.Moment, r.Snapshots, begun, p.To)
 			p.Missed = err
@@ -53,6 +53,19 @@ func (r Recording) Played(declared []moment.Step) (played []moment.Played) {
 		played = append(played, p)
 	}
 	return played
+}
+
+// eventAt returns when the event of a step happened, or zero if it has none or the recording does not show it.
+func (r Recording) eventAt(step moment.Step, begun time.Time, verdict moment.Verdict) time.Time {
+	isItsCommand := func(n Note) bool { return n.Step == step.Name && n.Command != nil && !n.Time.Before(begun) }
+	switch first := slices.IndexFunc(r.Notes, isItsCommand); {
+	case step.Event == "":
+	case !verdict.From.IsZero():
+		return verdict.From.Add(-step.Settle)
+	case first >= 0 && !r.Notes[first].Command.Failed:
+		return r.Notes[first].Time
+	}
+	return time.Time{}
 }
 
 // claimsOf returns the last verdict on each claim of a step whose card draws them, and the output that they checked.

@@ -161,9 +161,9 @@ views:
     of: 1
     series:
       - {value: "stat:topz_cpu_cores{process!=fetch}", row: "{process}"}
-    note: averages over five seconds
+    note: averages over five seconds; 100 % is one core
   - name: waiting
-    title: median latency under CPU throttling
+    title: CPU of app, and median latency
     widget: levels
     draw: history
     window: 30s
@@ -172,6 +172,7 @@ views:
       - {value: "stat:topz_cpu_cores{process=app}", row: CPU of app, part: cpu, unit: "%", limit: 0.25}
       - {value: "p50{workload=visitors}", row: visitors of app, part: wait}
       - {value: "p50{workload=jobs}", row: jobs of the workers, part: wait}
+    note: visits share app's CPU limit with its exports, but not with the workers
 
 lesson:
   - show: The sidecar

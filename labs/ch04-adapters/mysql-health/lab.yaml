@@ -148,6 +148,7 @@ lesson:
     question: A table is locked, and the shop is down. Which health checks notice?
     answered_by: Lock the table
   - show: Lock the table
+    event: A session has locked the table of orders.
     code: A deep health check
     view: checks
     claims:
@@ -207,6 +208,7 @@ lesson:
       text: "The disk is full: some shop requests fail, and so does the adapter's check."
   - exercise: second-table
   - show: A shallow check
+    event: A session has locked the table of orders.
     experiment: locked-table
     conclusion: Only a check that does the shop's work notices that the shop is down.
     view: checks

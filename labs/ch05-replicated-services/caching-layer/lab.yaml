@@ -192,6 +192,7 @@ lesson:
     question: The cache is emptied under load. What do users notice?
     answered_by: Empty the cache
   - show: Empty the cache
+    event: The cache has been emptied.
     conclusion: Lookups miss, and queue at the replicas, but do not fail. They are slow until the cache has filled again.
     conclusion_if: [lookups that fail == 0]
     quantity: lookup latency (90th percentile)

@@ -159,6 +159,7 @@ views:
       - {value: "answered{workload=strangers, by=full}", row: strangers, part: full}
       - {value: "failures{workload=strangers}", row: strangers, part: failed}
     tones: {resumed: good, full: warn, failed: bad}
+    note: a ticket only works on a server that has the key that encrypted it
   - name: servers
     title: requests by server, and certificate errors
     widget: levels

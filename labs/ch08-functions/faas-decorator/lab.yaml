@@ -155,13 +155,19 @@ variants:
 
 outcome:
   figures:
-    - name: cold starts
+    - name: "cold starts: orders"
       value: "answered{workload=shoppers, by=cold}"
       total: "answered{workload=shoppers}"
       window: 5s
       bad_if: "> 20%"
       bad: "{value} of orders wait for a cold start"
       good: orders find a warm process
+    - name: "cold starts: rare"
+      value: "answered{workload=rare, by=cold}"
+      total: "answered{workload=rare}"
+      window: 5s
+      bad_if: "> 50%"
+      bad: "{value} of rare calls need a cold start"
 
 views:
   - name: processes
@@ -197,6 +203,7 @@ views:
       - {value: "answered{workload=shoppers|rare, by=cold}", row: "{workload}", part: cold start}
       - {value: "succeeded{workload=rare} < 0", row: rare, part: warm start} # always 0, as above
     tones: {warm start: good, cold start: warn}
+    note: a call that finds no idle process waits for a new one
 
 lesson:
   - show: An incomplete order

@@ -122,6 +122,7 @@ views:
       - {value: "stat:worker_slots", row: slots, part: provided}
       - {value: "stat:scaler_need", row: desired slots, part: needed}
     tones: {waiting: purple, in progress: good, needed: idle}
+    note: the scaler adds slots only if its rule in scaler.py desires more
   - name: scaling
     title: arrivals, backlog and slots
     widget: levels

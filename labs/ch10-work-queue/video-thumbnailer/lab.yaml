@@ -183,8 +183,10 @@ views:
       # Its lease has expired, the queue is down, or the queue was read just before the job began.
       - {value: "stat:worker_busy > 0", row: "{node}", part: "busy, no lease"}
       - {value: "stat:worker_busy == 0", row: "{node}", part: idle}
-    tones: {held over 3 s: bad, retrying: warn, working: good, "busy, no lease": warn, idle: idle}
-    note: short jobs may be missed
+      - {value: "stat:workqueue_expired_total_per_second > 0", row: any lease, part: expired}
+      - {value: "stat:workqueue_expired_total_per_second == 0", row: any lease, part: none expired}
+    tones: {held over 3 s: bad, retrying: warn, working: good, "busy, no lease": warn, idle: idle, expired: bad, none expired: idle}
+    note: me is you with curl; short jobs may be missed
   - name: items
     title: items and attempts by outcome
     widget: shares

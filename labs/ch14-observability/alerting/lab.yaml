@@ -196,7 +196,8 @@ outcome:
   figures:
     - name: unreported outage
       value: "stat:pager_down{target=payments} - stat:pager_firing"
-      bad_if: "> 0.5"
+      unit: outages
+      bad_if: "> 0"
       bad: "payments fail, no alert for {time}"
     - name: false alarms
       value: "increase(stat:pager_false_alarms{node=pager})"
@@ -206,7 +207,7 @@ outcome:
 
 views:
   - name: pager
-    title: outages and alerts
+    title: "outages and alerts (default rule: over 10 % errors)"
     widget: lanes
     series:
       - {value: "stat:pager_down > 0", row: "{target} page", part: down}

@@ -170,6 +170,15 @@ views:
       - {value: succeeded, row: users get, part: a result}
       - {value: failures, row: users get, part: an error}
     tones: {a result: good, an error: bad}
+    note: a server gets one call at a time, so the quicker one gets more calls
+  - name: models
+    title: models by server
+    widget: lanes
+    window: 30s
+    series:
+      - {value: "stat:model_loaded > 0", row: "{node}", part: model loaded}
+      - {value: "stat:model_loaded == 0", row: "{node}", part: no model yet}
+    tones: {model loaded: good, no model yet: bad}
 
 lesson:
   - show: Classify a file

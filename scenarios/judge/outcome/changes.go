@@ -44,6 +44,7 @@ const (
 // changes compares each Snapshot with the previous one.
 type changes struct {
 	latest  Change
+	past    []Change  // the new rates and sizes, oldest first
 	trouble time.Time // when the current trouble began, or zero
 	faults  []telemetry.Fault
 	rates   map[string]float64
@@ -64,6 +65,9 @@ func (c *changes) add(s telemetry.Snapshot, troubled bool) {
 
 	c.compareNodes(s)
 	c.compareRates(s)
+	if s.Concealed { // a change may be the incident's cause
+		c.past = nil
+	}
 	if series.WireLost(s) || series.Pending(s, "wire") { // its journal has the faults
 		return
 	}
@@ -84,6 +88,9 @@ func (c *changes) troubleBeganWith(change Change) bool {
 }
 
 func (c *changes) note(next Change) {
+	if next.Kind == Scaled || next.Kind == RateSet {
+		c.past = push(c.past, next)
+	}
 	if next.Kind >= c.latest.Kind || next.At.Sub(c.latest.At) > sideEffects {
 		c.latest = next
 	}

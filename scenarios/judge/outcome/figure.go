@@ -88,7 +88,7 @@ func (f *Figure) add(s telemetry.Snapshot) {
 			state = Bad
 		}
 	}
-	f.before.add(s.Time, value, state == Good && f.since.IsZero() && len(s.Faults) == 0)
+	f.before.add(s, value, state == Good && f.since.IsZero())
 	f.now, f.values, f.states = s.Time, push(f.values, value), push(f.states, state)
 }
 
@@ -167,24 +167,38 @@ func (f *Figure) Text() string {
 
 func (f *Figure) current() float64 { return f.values[len(f.values)-1] }
 
-// baseline is a value from a calm time. It lags by a few seconds, because trouble is noticed after it begins, and a
-// single good moment is no calm time.
+// baseline is a value from a calm time, which is a good one without faults. It lags by a few seconds, because trouble
+// is noticed after it begins, and a single good moment is no calm time.
 type baseline struct {
 	value float64
 	known bool
+	// lasted is the length of that calm time.
+	lasted time.Duration
 
-	next   float64
-	nextAt time.Time // zero after trouble
+	next             float64
+	nextAt, calmFrom time.Time // nextAt is zero after trouble
+	goodAt           time.Time
+	hadFaults        bool
 }
 
-func (b *baseline) add(at time.Time, value float64, calm bool) {
+func (b *baseline) add(s telemetry.Snapshot, value float64, good bool) {
 	const lag = 3 * time.Second
+	at, hasFaults := s.Time, len(s.Faults) > 0
+	if good {
+		b.goodAt = at
+	}
+	if hasFaults && !b.hadFaults && at.Sub(b.goodAt) > sideEffects { // the comparison would blame this fault
+		b.known = false
+	}
+	b.hadFaults = hasFaults
+
 	switch {
-	case !calm:
+	case !good || hasFaults:
 		b.nextAt = time.Time{}
 	case b.nextAt.IsZero():
-		b.next, b.nextAt = value, at
+		b.next, b.nextAt, b.calmFrom = value, at, at
 	case at.Sub(b.nextAt) >= lag:
-		*b = baseline{value: b.next, known: true, next: value, nextAt: at}
+		b.value, b.known, b.lasted = b.next, true, at.Sub(b.calmFrom)
+		b.next, b.nextAt = value, at
 	}
 }

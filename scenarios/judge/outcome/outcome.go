@@ -19,6 +19,7 @@ package outcome
 import (
 	"reflect"
 	"slices"
+	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -119,8 +120,20 @@ func (t *Tracker) Figures() []*Figure { return t.figures }
 // Requests returns how the requests of users fare.
 func (t *Tracker) Requests() Requests { return t.users.now }
 
-// Change returns the latest change, for as long as it is Recent or the trouble of that time lasts.
-func (t *Tracker) Change() Change { return t.changes.latest }
+// Change returns the latest change, for as long as it is Recent or the trouble of that time lasts. It omits the start
+// of a node while a few requests fail, because many labs always have such failures.
+func (t *Tracker) Change() Change {
+	if failed := t.users.now.Failed; t.changes.latest.Kind == Started && failed > 0 && failed < smallShare {
+		return Change{}
+	}
+	return t.changes.latest
+}
+
+// Adjustments returns the past changes of rates and of the sizes of services, oldest first.
+func (t *Tracker) Adjustments() []Change { return t.changes.past }
+
+// TroubledSince returns when the current trouble began, or zero.
+func (t *Tracker) TroubledSince() time.Time { return t.changes.trouble }
 
 // Counts reports whether the requests of a workload are those of users.
 func (t *Tracker) Counts(workload string) bool { return !slices.Contains(t.declared.Ignore, workload) }

@@ -43,6 +43,9 @@ type slowdown struct {
 // badShare is the fraction of failed requests above which the outcome is bad.
 const badShare = 0.01
 
+// smallShare is the fraction of failed requests below which a few seconds can pass without a failure.
+const smallShare = 0.05
+
 // users follows the workloads that count.
 type users struct {
 	now   Requests
@@ -74,7 +77,7 @@ func (u *users) add(s telemetry.Snapshot, counts func(workload string) bool) {
 	r.Failed = telemetry.Traffic{Achieved: r.Rate, Succeeded: succeeded}.ErrorRate()
 
 	r.State = r.judge()
-	r.before.add(s.Time, r.Failed, r.Rate > 0 && r.State != Bad && len(s.Faults) == 0)
+	r.before.add(s, r.Failed, r.Rate > 0 && r.State != Bad)
 	maps.DeleteFunc(u.usual, func(_ string, old *usual) bool { return s.Time.Sub(old.seen) > acceptAfter })
 	u.now = r
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
@@ -162,14 +163,16 @@ func (r Requests) failedStatement() Statement {
 	}
 
 	var comparison, details string
-	if before := r.before.value; r.before.known && before <= r.Failed/2 {
+	const longCalm = 9 * time.Second
+	isProven := r.before.known && (r.Failed >= smallShare || r.before.lasted >= longCalm)
+	if before := r.before.value; isProven && before <= r.Failed/2 {
 		comparison = ", up from " + numfmt.Percent(before)
 	}
 	if r.unsent > r.Rate*badShare && !r.limited { // these errors are on no link
 		comparison += " (" + numfmt.Percent(r.unsent/r.Rate) + " unsent)"
 	}
 	if len(r.failing) <= 2 && len(r.failing) < len(r.workloads) {
-		details = "; all of them are from " + strings.Join(r.failing, " and ")
+		details = "; only in the " + plural.Noun(len(r.failing), "workload") + " " + strings.Join(r.failing, " and ")
 	}
 	return statement(r.State, fact, comparison, details)
 }

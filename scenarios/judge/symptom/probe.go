@@ -2,6 +2,7 @@ package symptom
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -61,7 +62,11 @@ func (f findings) leadsToTrouble(c *link) bool {
 }
 
 func (n *node) needs(what string) Mark {
-	return Mark{Kind: NotReady, Text: "needs " + what,
+	text := "needs " + what
+	if strings.ContainsAny(what, ">|") { // the picture names a fault on links, whose target is too cryptic for a box
+		text = string(NotReady)
+	}
+	return Mark{Kind: NotReady, Text: text,
 		Reason: n.Name + " runs, but its readiness probe fails. It depends on " + what + ", which has trouble."}
 }
 

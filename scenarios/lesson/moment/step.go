@@ -23,6 +23,10 @@ type Step struct {
 	SetUp bool `json:"set_up,omitempty"`
 	// Decides is the earlier question with choices that the step answers, as a card shows it.
 	Decides string `json:"decides,omitempty"`
+	// Event is a sentence on what the step does to the lab, if that is no fault. A question does it Settle before its
+	// measurement.
+	Event  string        `json:"event,omitempty"`
+	Settle time.Duration `json:"settle_ns,omitempty"`
 
 	Question      *Question      `json:"question,omitempty"`
 	Recheck       *Recheck       `json:"recheck,omitempty"`
@@ -40,6 +44,7 @@ type Step struct {
 type Played struct {
 	Step
 	From, To  time.Time  // its beginning, and its verdict
+	EventAt   time.Time  // when its Event happened, or zero
 	Found     *Found     // nil if it has no moment, or if that has not come
 	Missed    error      // why it has not come
 	Card      *card.Card // nil if it has no result
@@ -59,10 +64,13 @@ func StepsOf(lab *format.Lab) (steps []Step) {
 				s.Name, s.Title, s.Variant = ex.ID, ex.Title, ex.Variant
 				s.Question = QuestionOf(ex, declared)
 				s.Recheck = recheckOf(ex, declared.Moment, steps)
+				if declared.Event != "" && ex.Predict != nil && ex.Predict.Number != nil {
+					s.Settle = ex.Predict.Number.Measure.Settle.Std()
+				}
 			}
 		}
 		s.Decides = answeredAt(lab, s.Name, answeredby.Show, answeredby.Exercise)
-		s.View, s.Nodes, s.Moment = declared.View, declared.Nodes, declared.Moment
+		s.View, s.Nodes, s.Moment, s.Event = declared.View, declared.Nodes, declared.Moment, declared.Event
 		s.Demonstration, s.ConclusionIf = demonstrationOf(declared), declared.ConclusionIf
 		s.declareFix(lab, declared)
 		s.Views = lab.Variants[s.Variant].Views

@@ -139,6 +139,10 @@ func (a *Actions) ended(j *action.Job, own func() tea.Cmd) tea.Cmd {
 	} else if j.Changes() {
 		a.changed = append(a.unseen(), j)
 	}
+	change, isChange := j.Action.(action.Change)
+	if j.Err == nil && j.Entry.Run != "" && (!isChange || !change.Observable()) {
+		a.feed.Ran(j.Entry.Label, j.Started)
+	}
 	if j.Redesigns() {
 		a.Switched()
 	}

@@ -35,7 +35,7 @@ func (t *timeline) brief() timeline {
 	for i := range all {
 		all[i].Exchanges, all[i].ExchangesOmitted = nil, 0
 	}
-	return timeline{all: all, shown: all, gaps: t.gaps, events: t.events}
+	return timeline{all: all, shown: all, gaps: t.gaps, events: t.events, deeds: t.deeds}
 }
 
 // recall adds what an earlier dashboard has seen. This waits for the first Snapshot, because the old state of the nodes

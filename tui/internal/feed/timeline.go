@@ -14,6 +14,8 @@ import (
 
 // timeline is everything that the dashboard can go back to. It grows while the display is paused.
 type timeline struct {
+	deeds []Deed // of the live lab
+
 	all    []telemetry.Snapshot // the last few minutes, or a whole recording; only a tape changes its elements
 	shown  []telemetry.Snapshot // those up to the moment on display
 	gaps   []time.Time          // the times of the Snapshots after which the lab was not watched

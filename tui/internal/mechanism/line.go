@@ -45,6 +45,18 @@ func (l line) earlier(when string) line {
 	return l
 }
 
+// label returns the text at the left of the line in a picture of a width. An earlier line differs from the present one.
+func (l line) label(width int) string {
+	const wide, word = 100, "earlier"
+	switch {
+	case !l.past || l.name == "":
+		return l.name
+	case width < wide:
+		return word
+	}
+	return l.name + ", " + word
+}
+
 // drawLines draws a bar for each line. Its width represents full or, if that is 0, the sum of its pieces.
 func drawLines(r cell.Region, lines []line, full float64) []remark {
 	for i := len(lines) - 1; i >= 0 && len(lines) > r.H; i-- {
@@ -53,22 +65,22 @@ func drawLines(r cell.Region, lines []line, full float64) []remark {
 		}
 	}
 	lines, remarks := fitRows(lines, r.H, line.severity)
-	var names []string
+	var names, labels []string
 	right := 0
 	for _, l := range lines {
-		names = append(names, l.name)
+		names, labels = append(names, l.name), append(labels, l.label(r.W))
 		if l.result.text != "" {
 			right = max(right, len("10s ago"), cell.Width(l.result.text))
 		}
 	}
-	left, key := nameWidth(names, r.W), &legend{}
+	left, key := nameWidth(labels, r.W), &legend{}
 	several := slices.ContainsFunc(names, func(name string) bool { return name != names[0] })
 	for y, l := range lines {
 		ink, key := cell.Title, key
 		if l.past {
 			ink, key = cell.Dim, &legend{}
 		}
-		drawName(r, y, left, l.name, ink)
+		drawName(r, y, left, labels[y], ink)
 		r.Right(r.W, y, l.result.text, cell.In(l.result.ink), right)
 		if !several {
 			l.name = ""

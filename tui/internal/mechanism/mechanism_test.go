@@ -267,3 +267,17 @@ func TestAPictureDoesNotDependOnThePicturesBefore(t *testing.T) {
 		assert.Equal(t, drawn(declared, snapshots[:33]), strings.Split(canvas.Encode(&cell.Palette{Plain: true}), "\n"))
 	}
 }
+
+func TestTheEarlierDivisionIsFromBeforeTheFault(t *testing.T) {
+	snapshots := run(40, func(second int, s *telemetry.Snapshot) {
+		s.Nodes = []telemetry.Node{node("a", "keys", 30), node("b", "keys", []float64{30, 30, 10, 0}[second/10])}
+		if second >= 20 {
+			s.Faults = []telemetry.Fault{{ID: "1", Kind: "cut", Start: start.Add(20 * time.Second)}}
+		}
+	})
+	named := shares
+	named.Series = []format.Series{{Value: "stat:keys", Row: "keys", Part: "{node}"}}
+	lines := drawn(named, snapshots)
+	assert.Regexp(t, `^earlier .*a 50 %.*20s ago`, lines[0])
+	assert.Regexp(t, `^keys .*a 100 %`, lines[1])
+}

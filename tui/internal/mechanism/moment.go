@@ -43,7 +43,7 @@ func (v *View) when(past history, earlier time.Time) string {
 }
 
 // drawMark points at a row of a drawn widget from the margin, which is the first column. That is the last row that
-// begins with the mark, because an earlier bar has the same name, or else the first one that contains it.
+// begins with the mark, because an earlier bar can have the same name, or else the first one that contains it.
 func drawMark(r cell.Region, mark string) {
 	if mark == "" {
 		return

@@ -112,6 +112,12 @@ func (v *View) otherDivision(past history, name string, now *row) (*row, time.Ti
 		}
 		return nil, time.Time{}
 	}
+	if faults := past.now().faults; len(faults) > 0 { // the time before them explains more than a later change
+		t := faults[0].Start.Add(-time.Second)
+		if t.After(past[0].time) && changedHands(at(t), now) >= notable {
+			return at(t), t
+		}
+	}
 	for t := end.Add(-time.Second).Truncate(grid); !t.Before(past[0].time.Add(v.averaged())); t = t.Add(-grid) {
 		then := at(t)
 		if changedHands(then, now) < notable {

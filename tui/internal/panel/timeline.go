@@ -1,7 +1,9 @@
 package panel
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
@@ -42,7 +44,20 @@ func (t Timeline) Draw(r cell.Region) {
 
 	setting := timeline.Setting{Control: t.controlCurves(), Calm: t.outcome().Calm}
 	setting.NoColor = t.Screen.Look.Theme.NoColor
-	timeline.Sheet{Setting: setting, Axis: t.axis(), Faults: t.Lab.Feed.History.Faults, Blocks: t.blocks(r.H)}.Draw(r)
+	sheet := timeline.Sheet{Setting: setting, Axis: t.axis(), Faults: t.Lab.Feed.History.Faults, Marks: t.marks()}
+	sheet.Blocks = t.blocks(r.H)
+	sheet.Draw(r)
+}
+
+// marks returns what was done to the lab besides its faults.
+func (t Timeline) marks() []timeline.Mark {
+	all := t.outcome().Marks()
+	for _, d := range t.Lab.Feed.Deeds() {
+		event := strings.TrimSuffix(d.Event, ".")
+		names := []string{cmp.Or(d.Entry, event), cmp.Or(d.Entry, strings.TrimPrefix(event, "The "))}
+		all = append(all, timeline.Mark{At: d.At, Names: append(names, "command")})
+	}
+	return all
 }
 
 // blocks returns what fits into a height. Only the views that get room read their past.

@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -83,7 +84,9 @@ func together(bands []band) (merged []band) {
 	const shortName = 12
 	for _, b := range bands {
 		last := len(merged) - 1
-		if last < 0 || b.from >= min(merged[last].from+shortName, merged[last].to) || b.active != merged[last].active {
+		isClose := last >= 0 && b.from < min(merged[last].from+shortName, merged[last].to)
+		isInstant := !b.active && len(b.endings()) == 0
+		if !isClose || (b.active != merged[last].active && !isInstant) {
 			merged = append(merged, b)
 			continue
 		}
@@ -157,16 +160,25 @@ func drawNames(r cell.Region, bands []band) {
 			reserve = len(" ended")
 		}
 
-		name := fitting(b.names(), end-b.from-reserve)
-		if name == "" {
-			name = fitting(b.names(), end-b.from)
-		}
+		name := b.name(end-b.from, reserve)
 		x := b.from
 		if name != "" {
 			x += r.Text(x, 0, name+" ", style, end+1-x)
 		}
 		b.drawEnding(r, x, end)
 	}
+}
+
+// name returns the fullest name for a width, of which it tries to leave some columns free. The target of a fault
+// matters more than those columns, even if it has to be shortened.
+func (b band) name(width, reserve int) string {
+	const leastTarget = 7
+	names, first := b.names(), b.faults[0]
+	name := cmp.Or(fitting(names, width-reserve), fitting(names, width))
+	if len(b.faults) == 1 && name == noun(first) && width >= len(name)+leastTarget {
+		return first.Kind + " " + cell.Middle(cell.Sanitize(first.Target), width-len(first.Kind)-1)
+	}
+	return name
 }
 
 // drawOnAxis repeats the lines of the bands between the labels of the axis, in place of their background.

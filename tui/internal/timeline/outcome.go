@@ -131,7 +131,19 @@ func (o Outcome) requests(g Grid) Chart {
 		legend := Figure{Text: mark + " control's failures", Short: mark + " control fails", Ink: cell.Dim}
 		c.Now = append(c.Now, legend)
 	}
+	c.explain(g, u.Failed, Figure{Text: "failed earlier", Ink: cell.Dim, Area: cell.Bad})
+	c.explain(g, u.Waiting, Figure{Text: "waited earlier", Ink: cell.Dim, Area: cell.Warn})
 	return c
+}
+
+// explain adds the key to a layer that can be seen, unless a current value has its colour.
+func (c *Chart) explain(g Grid, layer []float64, key Figure) {
+	const visible = 0.03 // of the scale
+	seen := false
+	g.Each(c.Times, func(i, _ int) { seen = seen || layer[i] > visible*c.Top })
+	if seen && !slices.ContainsFunc(c.Now, func(f Figure) bool { return f.Area == key.Area }) {
+		c.Now = append(c.Now, key)
+	}
 }
 
 // requestFigures returns the current figures, with the bad news first.
@@ -164,7 +176,7 @@ func (o Outcome) requestFigures(u history.Users) (all []Figure) {
 	case r.Unknown:
 		return []Figure{{Text: outcome.NotMeasured, Ink: cell.Dim}}
 	}
-	return []Figure{{Text: "no traffic", Ink: cell.Dim}}
+	return []Figure{{Text: "none right now", Ink: cell.Dim}}
 }
 
 // Latency returns the block with the p99 of each interval.

@@ -51,6 +51,7 @@ type Sheet struct {
 
 	Axis   Axis
 	Faults []history.Span
+	Marks  []Mark
 	Blocks []Block
 	// Compact writes the names of the faults into the line of the axis, instead of a line of their own at the top.
 	Compact bool
@@ -81,6 +82,7 @@ func (s Sheet) Draw(r cell.Region) {
 		}
 	}
 	drawNames(names, bands)
+	g.drawMarks(names, s.Marks)
 	g.drawTicks(r.Sub(0, bottom, r.W, 1))
 	if s.NoColor {
 		drawOnAxis(r.Sub(g.Left, bottom, g.Width, 1), bands)
