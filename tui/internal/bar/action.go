@@ -31,14 +31,14 @@ func (b Bars) action() sentence {
 	case s.Concealed:
 		return sentence{}
 	case len(s.Faults) > 0:
-		return activeFaults(s, out)
+		return b.withRecentEnd(activeFaults(s, out))
 	case len(out) > 0:
 		return describeNodes(out)
 	case b.Status.NoFigures:
 		return sentence{}
 	}
 
-	change := b.change()
+	change := cmp.Or(b.deed(), b.change())
 	if change == (sentence{}) && len(unwell) > 0 && b.troubled() {
 		return describeNodes(unwell)
 	}
@@ -101,7 +101,7 @@ func describeNodes(broken []telemetry.Node) sentence {
 	return sentence{cell.Warn, [...]string{listed(names) + is, listed(names) + is, counted(names) + is}}
 }
 
-// activeFaults describes the newest fault, and mentions what else is broken.
+// activeFaults describes the newest fault or both of two, and mentions what else is broken.
 func activeFaults(s telemetry.Snapshot, broken []telemetry.Node) sentence {
 	s.Faults = merged(s.Faults)
 	newest := s.Faults[len(s.Faults)-1]
@@ -115,7 +115,12 @@ func activeFaults(s telemetry.Snapshot, broken []telemetry.Node) sentence {
 		out.forms[usual] += left
 	}
 
-	if others := len(s.Faults) - 1; others > 0 {
+	if others := len(s.Faults) - 1; others == 1 { // the older one may matter more
+		older := describeFault(s.Faults[0], s.Time)
+		out.forms[long] = older.forms[usual] + ". " + out.forms[usual]
+		out.forms[usual] = older.forms[short] + ". " + out.forms[short]
+		out.forms[short] = "2 faults are active"
+	} else if others > 0 {
 		more := fmt.Sprintf(", with %d more %s", others, plural.Noun(others, "fault"))
 		out.forms[long] += more
 		out.forms[usual] = out.forms[short] + more
