@@ -278,6 +278,6 @@ func TestTheEarlierDivisionIsFromBeforeTheFault(t *testing.T) {
 	named := shares
 	named.Series = []format.Series{{Value: "stat:keys", Row: "keys", Part: "{node}"}}
 	lines := drawn(named, snapshots)
-	assert.Regexp(t, `^earlier .*a 50 %.*20s ago`, lines[0])
-	assert.Regexp(t, `^keys .*a 100 %`, lines[1])
+	assert.Regexp(t, `^ earlier .*a 50 %.*20s ago`, lines[0])
+	assert.Regexp(t, `^ keys .*a 100 %`, lines[1])
 }
