@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )
 
@@ -23,15 +24,18 @@ func (f *Feed) Ran(entry string, at time.Time) {
 	f.timeline.deeds = screen.KeepLast(append(f.timeline.deeds, Deed{At: at, Entry: entry}), most)
 }
 
+// Replays takes the events from the steps of a recorded lesson.
+func (f *Feed) Replays(steps []moment.Played) {
+	f.timeline.deeds = nil
+	for _, step := range steps {
+		if !step.EventAt.IsZero() {
+			f.timeline.deeds = append(f.timeline.deeds, Deed{At: step.EventAt, Event: step.Event, Until: step.To})
+		}
+	}
+}
+
 // Deeds returns those up to the moment on display, oldest first. An incident has none.
 func (f *Feed) Deeds() []Deed {
 	all := slices.Clone(f.timeline.deeds)
-	if source := f.Session.Source; source != nil && source.Recording() != nil {
-		for _, step := range source.Recording().Steps {
-			if !step.EventAt.IsZero() {
-				all = append(all, Deed{At: step.EventAt, Event: step.Event, Until: step.To})
-			}
-		}
-	}
 	return slices.DeleteFunc(all, func(d Deed) bool { return f.Snapshot.Concealed || d.At.After(f.Snapshot.Time) })
 }

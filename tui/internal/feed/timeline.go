@@ -14,7 +14,7 @@ import (
 
 // timeline is everything that the dashboard can go back to. It grows while the display is paused.
 type timeline struct {
-	deeds []Deed // of the live lab
+	deeds []Deed
 
 	all    []telemetry.Snapshot // the last few minutes, or a whole recording; only a tape changes its elements
 	shown  []telemetry.Snapshot // those up to the moment on display

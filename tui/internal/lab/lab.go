@@ -98,6 +98,7 @@ func (l *Lab) Describe(source port.Source) {
 	l.Trials.Use(source)
 	if played := source.Recording(); played != nil {
 		l.Recorded.Steps = played.Steps
+		l.Feed.Replays(played.Steps)
 	}
 }
 
