@@ -59,6 +59,11 @@ type running struct {
 	healed, played time.Time
 }
 
+// wasBusyUntil reports whether the machine can have delayed calls between the healing and a time.
+func (r running) wasBusyUntil(t time.Time) bool {
+	return hostload.ExcusesLateness(hostload.Of(r.seen.Between(r.healed, t)))
+}
+
 // readCalls reads the calls of the round until it was played.
 func (r Round) readCalls() *work.Reader {
 	at := work.Phases{Healthy: r.Healthy.Trial.From, Fault: r.Trial.Began, Recovered: r.running.healed}
@@ -112,7 +117,7 @@ func (p Plan) FollowCalls(ctx context.Context, earlier [2]Side, both [2]Round, t
 	}
 
 	for i := range f.both {
-		f.both[i].conclude(err)
+		f.both[i].conclude(err, f.isFirst())
 	}
 	return f.both, context.Cause(ctx)
 }
@@ -209,9 +214,12 @@ func hasStopped(a work.Absence) bool {
 }
 
 // conclude adds the calls to the round's recovery. lost is why the sides could not be watched to the end, or nil.
-func (r *Round) conclude(lost error) {
-	at := r.running
+func (r *Round) conclude(lost error, isFirst bool) {
+	at, end := r.running, r.use.Recovered.Add(r.use.Waited())
 	r.running = running{}
+	if gap := hostload.GapIn(at.seen.Between(at.played, end), at.played, end); gap.Why != "" && lost == nil {
+		lost = errors.New(gap.Why)
+	}
 	if lost != nil {
 		r.Trial.Problem, r.Trial.Service = lost.Error(), nil
 		return
@@ -220,18 +228,22 @@ func (r *Round) conclude(lost error) {
 		return
 	}
 
-	usual := r.Recovery
+	// A call that a busy machine has kept from both sides would not be awaited again, and nor would a rare one that
+	// the first round has missed.
+	isInDoubt := isFirst || slices.ContainsFunc(r.absent, isOwed)
+	wasBusy := isInDoubt && at.wasBusyUntil(end)
+
 	since := func(t time.Time) float64 { return t.Sub(at.healed).Seconds() }
 	if link, resumed := r.use.Latest(recovery.Pause); !resumed.IsZero() {
 		r.Recovery = recovery.Result{Seconds: since(resumed), Last: silenceOf(link), Unused: link.To}
+		wasBusy = wasBusy || at.wasBusyUntil(resumed) // a calm wait after that must not hide it
 	}
 	if i := slices.IndexFunc(r.absent, hasStopped); i >= 0 {
-		call, end := r.absent[i].Call, r.use.Recovered.Add(r.use.Waited())
+		call := r.absent[i].Call
 		r.Recovery = recovery.Result{Seconds: since(end), Broken: silenceOf(call), Unused: call.To}
 	}
 
-	isLate := r.Recovery != usual || slices.ContainsFunc(r.absent, isMissed)
-	if isLate && hostload.ExcusesLateness(hostload.Of(at.seen.Since(at.healed))) {
+	if wasBusy {
 		r.Trial.Problem = cmp.Or(r.Trial.Problem, hostload.Mark)
 	}
 }

@@ -251,6 +251,48 @@ func TestARoundWhoseCallsCouldNotBeWatchedDoesNotCount(t *testing.T) {
 	}
 }
 
+func TestARoundDoesNotCountIfTheMachineMayHaveHeldCallsBack(t *testing.T) {
+	busyFor := func(seconds float64) func([]telemetry.Snapshot) []telemetry.Snapshot {
+		return func(seen []telemetry.Snapshot) []telemetry.Snapshot {
+			for i, s := range seen {
+				if s.Time.After(second(healedAt)) && s.Time.Before(second(healedAt+seconds)) {
+					seen[i].Waited = 0.06
+				}
+			}
+			return seen
+		}
+	}
+	unseen := func(seen []telemetry.Snapshot) []telemetry.Snapshot {
+		return slices.DeleteFunc(seen, func(s telemetry.Snapshot) bool {
+			return s.Time.After(second(playedAt)) && s.Time.Before(second(playedAt+40))
+		})
+	}
+	late := poll("worker", 2)
+	late.backoff = 12
+
+	for name, c := range map[string]struct {
+		both    project
+		disturb func([]telemetry.Snapshot) []telemetry.Snapshot
+		want    string
+	}{
+		"neither side resumes":        {site(poll("worker", 5).dying(1)), busyFor(endAt), hostload.Mark},
+		"no rare call is seen":        {site(), busyFor(endAt), hostload.Mark},
+		"a calm wait follows":         {site(late), busyFor(12), hostload.Mark},
+		"the wait was not watched":    {site(poll("worker", 5).dying(1)), unseen, "ddsctl did not see the lab for 40s"},
+		"a short load delays nothing": {site(poll("worker", 2)), busyFor(5), ""},
+	} {
+		random := rand.New(rand.NewPCG(1, 2))
+		both := [2]Round{c.both.played(1, random), c.both.played(1, random)}
+		for i, r := range both {
+			both[i].running.seen = observe.Recorded(c.disturb(r.running.seen.Since(time.Time{})))
+		}
+
+		both, err := plan().FollowCalls(t.Context(), [2]Side{}, both, func(string) {})
+		require.NoError(t, err)
+		assert.Equal(t, c.want, both[0].Problem(), name)
+	}
+}
+
 // tapped is a lab that has one request.
 type tapped telemetry.Exchange
 
