@@ -82,7 +82,20 @@ func TestAnInvariantThatOnlyTheChangeBreaksTwiceIsProof(t *testing.T) {
 		v := play(p, losing(c.control), losing(c.own))
 		assert.Equal(t, []any{c.words, c.rounds}, []any{wordsOf(v), v.Rounds})
 		assert.Equal(t, c.words[0] == 'w', v.Passes == expect.Fails, c.words)
+		assert.Equal(t, c.words[0] == 'w', v.Figures[len(v.Figures)-1].Words() == "worse", c.words)
 	}
+}
+
+func TestAnInvariantThatTheControlHasBrokenInADisturbedRoundIsNoProof(t *testing.T) {
+	p := harmless(plan())
+	p.Invariants = []format.Invariant{{Name: "no mail is lost"}}
+	good, bad := losing("")(0), losing("x")(0)
+	control, own := Side{Rounds: []Round{good, good}}, Side{Rounds: []Round{bad, bad}}
+
+	control.SetAside, own.SetAside = []Round{good}, []Round{good}
+	require.Equal(t, expect.Fails, p.Judge(control, own).Passes)
+	control.SetAside = []Round{bad}
+	require.Equal(t, expect.Unknown, p.Judge(control, own).Passes)
 }
 
 func TestRoundsEndIfNoneCanLeadToAPassOrAFailure(t *testing.T) {

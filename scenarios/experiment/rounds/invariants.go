@@ -19,7 +19,8 @@ func (p Plan) provenHarms(control, own Side) (harms []string) {
 	for k, i := range p.Invariants {
 		breaks := func(r Round) bool { return r.breaks(k) }
 		isChecked := func(r Round) bool { return r.whyUnchecked(k) == "" }
-		if own.count(breaks) >= proofRounds && control.count(breaks) == 0 && control.count(isChecked) >= proofRounds {
+		breaksInControl := slices.ContainsFunc(slices.Concat(control.Rounds, control.SetAside), breaks)
+		if own.count(breaks) >= proofRounds && !breaksInControl && control.count(isChecked) >= proofRounds {
 			harms = append(harms, breaking(i))
 		}
 	}

@@ -144,7 +144,11 @@ type comparison struct {
 func (p Plan) compare(control, own Side) comparison {
 	c := comparison{Plan: p, harms: p.rankHarms(control, own)}
 	for _, m := range p.metrics() {
-		c.figures = append(c.figures, m.figure(control, own))
+		f := m.figure(control, own)
+		if m.key == Breaks && f.Finding <= Level && p.provenHarms(control, own) != nil {
+			f.Finding = ClearlyWorse
+		}
+		c.figures = append(c.figures, f)
 	}
 	for i, r := range own.Rounds {
 		c.unmeasured = cmp.Or(c.unmeasured, experiment.Weigh(p.Experiment, control.Rounds[i].Trial, r.Trial).Why)
