@@ -7,6 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
@@ -41,7 +42,7 @@ func showImage(p *output.Progress, stages map[string]string, i engine.ImageProgr
 	if i.Total > 0 {
 		text += fmt.Sprintf(" %d%%", min(100, 100*i.Current/i.Total))
 	}
-	p.Update(key, label, output.Working, text)
+	p.Show(key, label, activity.Activity{Text: text, Brief: "preparing its images"})
 }
 
 // durationNote returns how long a stage of one of ddsctl's own images takes, or "" if it is quick or not known.

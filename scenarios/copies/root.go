@@ -32,6 +32,8 @@ const (
 // runner is an engine that runs a single command in a new container. A cluster is none.
 type runner interface {
 	supply.Engine
+	Address() string
+	RemoveContainer(ctx context.Context, id string) error
 	RunContainer(ctx context.Context, spec engine.ContainerSpec, stdout, stderr io.Writer) (int, error)
 }
 
@@ -44,49 +46,64 @@ func runAsRoot(ctx context.Context, e Engine, box sandbox.Sandbox, mounts []engi
 	if !ok {
 		return nil, errors.New("that is not supported in a cluster")
 	}
-	images := supply.New(containers, supply.Options{Address: e.Address()})
-	release, err := images.Hold(ctx)
+	text, err := json.Marshal(j)
 	if err != nil {
 		return nil, err
 	}
-	defer release()
-	ids, err := images.Ensure(ctx, []supply.Request{{Ref: helper.DefaultImage}}, nil)
+	spec, err := containerFor(box, "files", string(text))
 	if err != nil {
 		return nil, err
 	}
+	spec.Mounts, spec.Service.User = mounts, "0:0"
+	spec.Service.CapAdd = []string{"CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "SETFCAP"}
 
-	spec, err := containerFor(box, j)
+	var r *result
+	err = withImage(ctx, containers, spec, nil, func(spec engine.ContainerSpec) (err error) {
+		r, err = runJob(ctx, containers, spec, show)
+		return err
+	})
 	if err != nil {
-		return nil, err
-	}
-	spec.Service.Image, spec.Mounts = ids[helper.DefaultImage], mounts
-
-	r, err := runJob(ctx, containers, spec, show)
-	if err != nil { // it may go on, and keep its volumes from being removed
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), removalTimeout)
-		defer cancel()
-		_ = e.RemoveContainer(ctx, spec.Name) // it is also removed with its sandbox
 		return nil, err
 	}
 	return r.Report, r.err()
 }
 
-func containerFor(box sandbox.Sandbox, j job) (spec engine.ContainerSpec, err error) {
-	text, err := json.Marshal(j)
+// withImage calls run with a container that has ddsctl's own image. show may be nil.
+func withImage(ctx context.Context, e runner, spec engine.ContainerSpec, show func(engine.ImageProgress),
+	run func(engine.ContainerSpec) error,
+) error {
+	images := supply.New(e, supply.Options{Address: e.Address()})
+	release, err := images.Hold(ctx)
 	if err != nil {
-		return spec, err
+		return err
 	}
+	defer release()
+	ids, err := images.Ensure(ctx, []supply.Request{{Ref: helper.DefaultImage}}, show)
+	if err != nil {
+		return err
+	}
+
+	spec.Service.Image = ids[helper.DefaultImage]
+	if err = run(spec); err != nil { // it may go on, and keep its volumes from being removed
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), removalTimeout)
+		defer cancel()
+		_ = e.RemoveContainer(ctx, spec.Name) // it is also removed with its sandbox
+	}
+	return err
+}
+
+// containerFor returns a container without a network or capabilities that runs a role of `ddsctl node`.
+func containerFor(box sandbox.Sandbox, role string, args ...string) (spec engine.ContainerSpec, err error) {
 	if spec.Labels, err = labelsIn(box); err != nil {
 		return spec, err
 	}
 
 	spec.Name, spec.NetworkMode = box.Name(filesProject)+"-"+strings.ToLower(rand.Text()[:8]), "none"
-	spec.Labels[engine.LabelService] = "files"
+	spec.Labels[engine.LabelService] = role
 
 	s := &spec.Service
-	s.Command, s.User, s.ReadOnly = []string{"node", "files", string(text)}, "0:0", true
-	s.CapDrop, s.CapAdd = []string{"ALL"}, []string{"CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "SETFCAP"}
-	s.SecurityOpt = []string{"no-new-privileges:true"}
+	s.Command, s.ReadOnly = append([]string{"node", role}, args...), true
+	s.CapDrop, s.SecurityOpt = []string{"ALL"}, []string{"no-new-privileges:true"}
 	return spec, nil
 }
 
@@ -124,8 +141,13 @@ func runJob(ctx context.Context, e runner, spec engine.ContainerSpec, show func(
 	reading.Wait()
 
 	if err == nil && r == nil {
-		first, _, _ := strings.Cut(complaints.String(), "\n")
-		err = fmt.Errorf("the container %s exited with code %d before it had finished: %q", spec.Name, code, first)
+		err = unfinished(spec, code, complaints.String())
 	}
 	return r, err
+}
+
+// unfinished returns the error for a container that has exited without printing its result.
+func unfinished(spec engine.ContainerSpec, code int, complaints string) error {
+	first, _, _ := strings.Cut(complaints, "\n")
+	return fmt.Errorf("the container %s exited with code %d before it had finished: %q", spec.Name, code, first)
 }

@@ -25,6 +25,7 @@ func NewCommand(con *console.Console) *cobra.Command {
 		newClockCommand(con),
 		newConfigManagerCommand(con),
 		newContenderCommand(con),
+		newCPUShareCommand(con),
 		newCrashCommand(con),
 		newDialCommand(con),
 		newDictionaryCommand(con),

@@ -8,7 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
+	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/internal/git"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs"
@@ -92,9 +94,10 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 			return nil
 		}
 
-		if findsMachineBusy(ctx, ws) {
+		isBusy := func(ctx context.Context) (bool, error) { return machineIsBusy(ctx, outer) }
+		if busy, err := isBusy(ctx); busy || err != nil {
 			r = c.undecided(busyProblem)
-			return nil
+			return err
 		}
 
 		return ws.InSandbox(ctx, func(inner *workspace.Workspace) (err error) {
@@ -111,7 +114,7 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 			defer own.ws.Close()
 
 			s := newSeries(c.Plan, ws.Console, kept, began, control, own)
-			r, err = c.prove(ctx, &upgrade{series: s, sides: [2]upgradable{control, own}, isBusy: machineIsBusy})
+			r, err = c.prove(ctx, &upgrade{series: s, sides: [2]upgradable{control, own}, isBusy: isBusy})
 			r.refused = egress.Sum(control.refused, own.refused)
 			return r.refused.Explain(err)
 		})
@@ -119,9 +122,18 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 	return r, err
 }
 
-func findsMachineBusy(ctx context.Context, ws *workspace.Workspace) bool {
-	defer ws.Working("this machine", "checking its load")()
-	return machineIsBusy(ctx)
+func machineIsBusy(ctx context.Context, ws *workspace.Workspace) (bool, error) {
+	client, err := ws.Engine(ctx)
+	if err != nil {
+		return false, err
+	}
+
+	const label = "this machine"
+	progress := ws.Progress()
+	defer progress.Close()
+	defer progress.Drop(label)
+	progress.Update(label, label, output.Working, "checking its load")
+	return copies.LacksCPU(ctx, client, ws.Sandbox, console.Steps(progress).Image)
 }
 
 // prove starts both sides as an upgrade would, and compares them in rounds unless that has settled the result.

@@ -223,7 +223,7 @@ func (o *sideOutput) Status(doing activity.Activity) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.show != nil {
-		o.show(doing.Text)
+		o.show(cmp.Or(doing.Brief, doing.Text))
 	}
 }
 

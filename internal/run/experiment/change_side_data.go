@@ -46,13 +46,13 @@ func (s *sideCopy) tryStart(ctx context.Context, prefix string, tell func(string
 	err = s.connect(ctx, prefix, tell)
 	if isOwnFailure(err) && ctx.Err() == nil {
 		why := strings.TrimPrefix(err.Error(), "start "+s.label+": ")
-		return startFailure{s.ws.Sandbox.Original(why), err}, nil
+		return startFailure{why: s.ws.Sandbox.Original(why), err: err}, nil
 	}
 	if err != nil {
 		return f, err
 	}
 
-	f.why = s.awaitWork(ctx, tell)
+	f = s.awaitWork(ctx, tell)
 	if f.why != "" && hostload.ExcusesLateness(hostload.Of(s.now.seen.Since(time.Time{}))) {
 		f.why = hostload.Mark
 	}
@@ -68,10 +68,11 @@ func isOwnFailure(err error) bool {
 }
 
 // awaitWork waits until the copy serves requests and all its nodes work. Otherwise it returns why they do not.
-func (s *sideCopy) awaitWork(ctx context.Context, tell func(string)) (failure string) {
+func (s *sideCopy) awaitWork(ctx context.Context, tell func(string)) startFailure {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 
+	var failure string
 	var watching sync.WaitGroup
 	watching.Go(func() {
 		if failure = awaitNodes(ctx, s.now.seen); failure != "" {
@@ -82,12 +83,14 @@ func (s *sideCopy) awaitWork(ctx context.Context, tell func(string)) (failure st
 	watching.Wait()
 
 	if failure != "" || served.Problem() == "" {
-		return failure
+		return startFailure{why: failure}
 	}
+
+	why := served.Problem()
 	if kinds := period.ErrorKinds(served.Trial.Seen); len(kinds) > 0 {
-		return "it fails its requests (" + strings.Join(kinds, ", ") + ")"
+		why = "all nodes start, but the requests fail (" + strings.Join(kinds, ", ") + ")"
 	}
-	return served.Problem()
+	return startFailure{why: why, hasStarted: true}
 }
 
 // awaitNodes waits until all nodes work. It returns why they do not if one has crashed for good, or the time is over.

@@ -36,6 +36,16 @@ type upgradable interface {
 type startFailure struct {
 	why string
 	err error // with its next steps, if a container has not started
+	// hasStarted is true if all nodes work, and only the requests fail.
+	hasStarted bool
+}
+
+// verb returns what the side has failed to do.
+func (f startFailure) verb() string {
+	if f.hasStarted {
+		return "work"
+	}
+	return "start"
 }
 
 // storedData is what the revision has written.
@@ -66,7 +76,7 @@ type upgrade struct {
 	*series
 
 	sides  [2]upgradable
-	isBusy func(context.Context) bool
+	isBusy func(context.Context) (bool, error)
 
 	data  *storedData // nil if the project stores none
 	notes []rounds.Note
@@ -134,16 +144,22 @@ func (u *upgrade) startBoth(ctx context.Context, in setting) (settled, error) {
 	case control.why == hostload.Mark, own.why == hostload.Mark:
 		return settled{expect.Unknown, busyProblem}, nil
 	case control.why == "":
-		return u.startAgain(ctx, in, own.why)
+		return u.startAgain(ctx, in, own)
 	case in == onData:
-		return couldNotTell("%s does not start on the data that it has written itself: %s Check that the project "+
+		return couldNotTell("%s does not %s on the data that it has written itself: %s Check that the project "+
 			"survives a restart, and that its workloads can run twice: use {uuid} for values that must be unique.",
-			name, u.describe(control.why, in, 0)), nil
+			name, control.verb(), u.describe(control.why, in, 0)), nil
 	case control.err != nil:
 		return settled{}, joinFailures([2]error{control.err, own.err})
 	}
-	return couldNotTell("even without the fault, %s does not work: %s Check the target's port and path, and "+
-		"that the project starts with empty volumes.", name, u.describe(control.why, in, 0)), nil
+
+	const next = "Check the target's port and path, and that the project starts with empty volumes."
+	if own.why == "" {
+		return couldNotTell("even without the fault, %s does not work, although the working tree does: %s %s",
+			name, u.describe(control.why, in, 0), next), nil
+	}
+	return couldNotTell("even without the fault, neither side works. In %s, %s In the working tree, %s %s",
+		name, u.describe(control.why, in, 0), u.describe(own.why, in, 1), next), nil
 }
 
 func (u *upgrade) writeData(ctx context.Context, tell func(string)) (err error) {
@@ -156,7 +172,7 @@ func (u *upgrade) writeData(ctx context.Context, tell func(string)) (err error) 
 }
 
 // startAgain gives the working tree a second start, because one failure may be chance. Either way, it does not pass.
-func (u *upgrade) startAgain(ctx context.Context, in setting, first string) (settled, error) {
+func (u *upgrade) startAgain(ctx context.Context, in setting, first startFailure) (settled, error) {
 	var second startFailure
 	err := u.each(ctx, func(ctx context.Context, i int, tell func(string)) (err error) {
 		if i == 1 {
@@ -164,21 +180,28 @@ func (u *upgrade) startAgain(ctx context.Context, in setting, first string) (set
 		}
 		return err
 	})
-
-	what := "start"
-	if in == onData {
-		what = "start on the data that " + u.sides[0].name() + " has written"
-	}
-	switch {
-	case err != nil:
+	if err != nil {
 		return settled{}, err
-	case second.why == "":
-		return couldNotTell("in one of two tries, the working tree did not %s: %s", what, u.describe(first, in, 1)), nil
-	case second.why == hostload.Mark, u.isBusy(ctx):
+	}
+
+	first.hasStarted = first.hasStarted || second.hasStarted
+	what := first.verb()
+	if in == onData {
+		what += " on the data that " + u.sides[0].name() + " has written"
+	}
+	switch second.why {
+	case "":
+		return couldNotTell("in one of two tries, the working tree did not %s: %s",
+			what, u.describe(first.why, in, 1)), nil
+	case hostload.Mark:
 		return settled{expect.Unknown, busyProblem}, nil
 	}
+
+	if isBusy, err := u.isBusy(ctx); isBusy || err != nil {
+		return settled{expect.Unknown, busyProblem}, err
+	}
 	return settled{expect.Fails, fmt.Sprintf("Worse: in two tries, the working tree did not %s: %s",
-		what, u.describe(first, in, 1))}, nil
+		what, u.describe(first.why, in, 1))}, nil
 }
 
 // checkInvariants lets the rounds start without data if the stored data could falsify an invariant. One that compares

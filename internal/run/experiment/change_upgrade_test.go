@@ -6,14 +6,13 @@ import (
 	"io"
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/lib/stoppable"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
@@ -70,13 +69,14 @@ func upgradeOf(t *testing.T, control, own *installation) *upgrade {
 	con, kept := console.New(nil, io.Discard, io.Discard), newEvidence("shop", t.Name(), nil)
 	return &upgrade{
 		series: newSeries(rounds.Plan{}, con, kept, time.Now(), control, own), sides: [2]upgradable{control, own},
-		isBusy: func(context.Context) bool { return false },
+		isBusy: func(context.Context) (bool, error) { return false, nil },
 	}
 }
 
 var (
 	started = startFailure{}
 	crashed = startFailure{why: "node web has exited with code 1"}
+	failing = startFailure{why: "the requests fail", hasStarted: true}
 	starved = startFailure{why: hostload.Mark}
 )
 
@@ -96,8 +96,15 @@ func TestOnlyAChangeThatFailsTwiceBesideAWorkingControlIsWorse(t *testing.T) {
 		"main does not start on the data that it has written itself": {
 			control: starts{started, crashed}, own: starts{started, crashed, crashed}, want: expect.Unknown,
 		},
-		"even without the fault, main does not work": {
-			control: starts{crashed}, own: starts{crashed, crashed}, want: expect.Unknown,
+		"did not work on the data that main has written: the requests fail": {
+			own: starts{started, failing, failing}, want: expect.Fails,
+		},
+		"main does not work, although the working tree does": {control: starts{failing}, want: expect.Unknown},
+		"neither side works. In main, the requests fail": {
+			control: starts{failing}, own: starts{crashed}, want: expect.Unknown,
+		},
+		"In the working tree, node web has exited": {
+			control: starts{failing}, own: starts{crashed}, want: expect.Unknown,
 		},
 		"the machine was busy":    {own: starts{started, crashed, crashed}, isBusy: true, want: expect.Unknown},
 		"use a larger machine":    {own: starts{started, starved, starved}, want: expect.Unknown},
@@ -106,7 +113,7 @@ func TestOnlyAChangeThatFailsTwiceBesideAWorkingControlIsWorse(t *testing.T) {
 		control := &installation{failures: c.control, stores: &storedData{}}
 		own := &installation{failures: c.own, leftBehind: c.leftBehind}
 		u := upgradeOf(t, control, own)
-		u.isBusy = func(context.Context) bool { return c.isBusy }
+		u.isBusy = func(context.Context) (bool, error) { return c.isBusy, nil }
 
 		var gate change
 		gate.Experiment.Designs = []format.Candidate{{Label: "main"}}
@@ -123,7 +130,7 @@ func TestOnlyAChangeThatFailsTwiceBesideAWorkingControlIsWorse(t *testing.T) {
 }
 
 func TestAControlWhoseContainerDoesNotStartIsAnError(t *testing.T) {
-	failure := startFailure{"web exited", errors.New("start main: web exited")}
+	failure := startFailure{why: "web exited", err: errors.New("start main: web exited")}
 	_, err := upgradeOf(t, &installation{failures: []startFailure{failure}}, &installation{}).prepare(t.Context())
 	require.ErrorIs(t, err, failure.err)
 }
@@ -165,17 +172,13 @@ func TestTheRoundsStartOnDataUnlessThatCouldFalsifyAnInvariant(t *testing.T) {
 	}
 }
 
-func TestOnlyLastingWaitsMakeTheMachineBusy(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		for load, want := range map[time.Duration]bool{0: false, 2 * time.Second: false, time.Minute: true} {
-			ends := time.Now().Add(load)
-			sleep := func(ctx context.Context, d time.Duration) error {
-				if time.Now().Before(ends) {
-					d += 60 * time.Millisecond
-				}
-				return stoppable.Sleep(ctx, d)
-			}
-			require.Equal(t, want, isBusy(t.Context(), sleep), load)
-		}
-	})
+func TestTheProgressOfASideHasNoBuildOutput(t *testing.T) {
+	var said sideOutput
+	var shown []string
+	said.showWith(func(text string) { shown = append(shown, text) })
+
+	progress := console.Nested(&said).Progress()
+	defer progress.Close()
+	console.Steps(progress).Image(engine.ImageProgress{Image: "web", Stage: engine.StageBuild, Text: "Step 1/4"})
+	require.Equal(t, []string{"preparing its images"}, shown)
 }
