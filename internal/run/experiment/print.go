@@ -50,7 +50,8 @@ func (d design) claim() string { return `"` + d.Label + `" should ` + d.Should }
 func (r result) tell(con *console.Console) {
 	paragraph := func(first, indent, text string) {
 		if text != "" {
-			lines := wordwrap.Paragraph(output.Plain(text), con.Width(con.Stdout)-len(indent))
+			line := strings.Join(strings.Fields(output.Plain(text)), " ")
+			lines := wordwrap.WholeWords(line, con.Width(con.Stdout)-len(indent)) // a broken path cannot be copied
 			con.Tell("%s%s", first, strings.Join(lines, "\n"+indent))
 		}
 	}

@@ -55,6 +55,12 @@ func printedWith(t *testing.T, text, as string) string {
 	return out.String()
 }
 
+func TestALongPathStaysOnOneLine(t *testing.T) {
+	path := strings.Repeat("/a-folder", 20)
+	r := report{Experiments: []result{{Problem: "Its log is in " + path}}}
+	require.Contains(t, printed(t, r, "table"), "Its log is in\n"+path+"\n")
+}
+
 func TestAUsersTextStaysTextInMarkdown(t *testing.T) {
 	render := func(text string) string {
 		var page bytes.Buffer

@@ -238,14 +238,23 @@ func (r *Round) conclude(lost error, isFirst bool) {
 		r.Recovery = recovery.Result{Seconds: since(resumed), Last: silenceOf(link), Unused: link.To}
 		wasBusy = wasBusy || at.wasBusyUntil(resumed) // a calm wait after that must not hide it
 	}
-	if i := slices.IndexFunc(r.absent, hasStopped); i >= 0 {
-		call := r.absent[i].Call
+	if call, found := stoppedCall(r.absent); found {
 		r.Recovery = recovery.Result{Seconds: since(end), Broken: silenceOf(call), Unused: call.To}
 	}
 
 	if wasBusy {
 		r.Trial.Problem = cmp.Or(r.Trial.Problem, hostload.Mark)
 	}
+}
+
+// stoppedCall returns a call that has stopped. It prefers a whole link, which is more likely to be the cause.
+func stoppedCall(absent []work.Absence) (c work.Call, found bool) {
+	for _, a := range absent {
+		if hasStopped(a) && (!found || (a.IsLink() && !c.IsLink())) {
+			c, found = a.Call, true
+		}
+	}
+	return c, found
 }
 
 func silenceOf(c work.Call) string {

@@ -106,6 +106,15 @@ func TestACallWhoseNameOnlyShowsAfterTheFaultIsFollowedToo(t *testing.T) {
 	}
 }
 
+func TestALinkThatStopsIsNamedBeforeTheCallsThatDependOnIt(t *testing.T) {
+	send := activity{link: "worker mail", call: "POST /send", every: 1}
+	mark := activity{link: "worker db", call: "UPDATE outbox", every: 1}
+	stuck := site(poll("worker", 1), send.dying(everyRound...), mark.dying(everyRound...))
+
+	v, _ := gated(t, changing("worker"), 1, site(poll("worker", 1), send, mark), stuck)
+	require.Contains(t, v.Notes[0].Text, "worker no longer gets answers from mail")
+}
+
 func TestKeepingAWorkerAliveIsAGain(t *testing.T) {
 	v, _ := gated(t, plan(), 1, site(poll("worker", 5).dying(everyRound...)), site(poll("worker", 5)))
 	require.Equal(t, []any{"better", expect.Holds}, []any{wordsOf(v), v.Passes})
