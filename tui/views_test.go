@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -138,5 +139,16 @@ func BenchmarkViews(b *testing.B) {
 				m.View()
 			}
 		})
+	}
+}
+
+func TestALessonWithoutViewsHasTheTimelineOnlyIfTheBoxesStay(t *testing.T) {
+	for height, hasTimeline := range map[int]bool{24: false, 60: true} {
+		m, _ := viewing(t, nil, 100, height)
+		m.services.Lessons.Put(m.lab.Project(), lesson.New())
+		m.tabs.Open(page.Learn)
+
+		assert.Contains(t, m.plain(), "╭ twemproxy")
+		assert.Equal(t, hasTimeline, strings.Contains(m.plain(), "─ the last "), m.plain())
 	}
 }

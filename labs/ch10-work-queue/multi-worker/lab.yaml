@@ -181,7 +181,7 @@ outcome:
       unit: videos
       bad_if: "> 8"
       bad: "{value} videos wait"
-      good: "the backlog is {value}"
+      good: "{value} {video waits|videos wait}"
     - name: given up
       value: "increase(stat:workqueue_dead{node=queue})"
       unit: videos

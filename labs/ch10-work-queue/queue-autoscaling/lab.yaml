@@ -110,7 +110,7 @@ outcome:
       unit: orders
       bad_if: "> 3"
       bad: "{value} orders wait for a slot"
-      good: "the backlog is {value}"
+      good: "{value} {order waits|orders wait}"
 
 views:
   - name: slots

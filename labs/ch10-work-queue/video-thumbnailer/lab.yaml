@@ -159,7 +159,7 @@ outcome:
       unit: videos
       bad_if: "> 8"
       bad: "{value} videos wait for a worker"
-      good: "the backlog is {value}"
+      good: "{value} {video waits|videos wait}"
     - name: held over 3 s
       value: stat:workqueue_lease_age_seconds > 3
       unit: videos

@@ -207,7 +207,7 @@ func shareRows(height int, graph, middle, timeline band) (top, between, bottom i
 	if hasTimeline {
 		grow(&bottom, timeline.wanted)
 		grow(&top, graph.wanted)
-		grow(&bottom, bottom+(height-top-between-bottom)*2/3)
+		grow(&bottom, min(bottom+(height-top-between-bottom)*2/3, 2*timeline.wanted))
 	}
 	grow(&top, height)
 	return top, between, bottom

@@ -43,8 +43,6 @@ func (p *learn) figures(l *lesson.Lesson) (f figures) {
 	return f
 }
 
-func (f figures) any() bool { return f.view != nil || f.timeline != nil }
-
 // viewInTimeline reports whether the timeline has the rows of the view.
 func (f figures) viewInTimeline() bool { return f.timeline != nil && len(f.timeline.Views) > 0 }
 

@@ -116,7 +116,7 @@ func (p *learn) lessonLabRows(r cell.Region) int {
 func (p *learn) liveAbove(r cell.Region, l *lesson.Lesson) (height int, draw func()) {
 	live := r.Sub(0, 0, r.W, r.H*2/5)
 	shown := p.figures(l)
-	named, viewed := shown.named, shown.any()
+	named := shown.named
 	charted := l != nil && l.Measured.Begun
 	most := live.H
 	if named || p.Screen.Height >= screen.TabsHeight { // the text can give up some rows
@@ -127,6 +127,8 @@ func (p *learn) liveAbove(r cell.Region, l *lesson.Lesson) (height int, draw fun
 		borrowed = borrowedRows
 	}
 	labRows, viewRows := p.lessonLabRows(r), min(shown.rows(), r.H/2-1)
+	_, wished := p.whole.Wishes()
+	viewed := shown.view != nil || (shown.timeline != nil && wished < most-viewRows) // it takes no box's rows
 	if charted && r.W >= minChartBeside {
 		viewRows = max(viewRows, minChartHeight)
 	}
