@@ -65,7 +65,7 @@ func TestTheAnimationIsShortAndKeepsItsLayout(t *testing.T) {
 
 // rowsOfPanels returns the rows in which a panel or the box of a shard begins.
 func rowsOfPanels(screen string) (rows []int) {
-	corner := regexp.MustCompile(`^╭|[╭┏] \S redis-\d`)
+	corner := regexp.MustCompile(`^╭|[╭┏] (\S )?redis-\d`)
 	for row, line := range strings.Split(screen, "\n") {
 		if corner.MatchString(line) {
 			rows = append(rows, row)
@@ -98,7 +98,7 @@ func TestTheAnimationHasTheWordsOfTheDashboard(t *testing.T) {
 	today := replayAnimation(t, screens)
 	assert.Empty(t, phrasesMissing(screens, today), "the dashboard no longer says this: run `make animation`")
 
-	for _, changed := range []string{"no faults", "turn off", "by shard", "kill a shard", "the control"} {
+	for _, changed := range []string{"has been dead", "turn off", "served", "kill a shard", "the control"} {
 		assert.NotEmpty(t, phrasesMissing(screens, strings.ReplaceAll(today, changed, "other words")), changed)
 	}
 }
@@ -111,7 +111,7 @@ func replayAnimation(t *testing.T, screens []string) string {
 	lab, err := labs.Open(t.Context(), slug, labs.Options{})
 	require.NoError(t, err)
 	var now time.Time
-	session := &Session{Project: slug, Lab: slug, Views: lab.Format.Views, Logs: silentLogs{}}
+	session := &Session{Project: slug, Lab: slug, Views: lab.Format.Views, Outcome: lab.Format.Outcome, Logs: silentLogs{}}
 	commands := &tryFixture{kept: map[string]experiment.Log{}}
 	home := &animatedLab{lab: lab, fakeControls: fakeControls{fixture: commands}}
 	o := Options{Commander: commands, Home: home, Now: func() time.Time { return now }, Still: true, Session: session}
@@ -141,7 +141,6 @@ func replayAnimation(t *testing.T, screens []string) string {
 			commands.variant = "eject"
 			run("down")
 		}
-		m.lab.Views.Chosen = m.lab.Views.Index("keys")
 		fmt.Fprintln(&frames, m.plain())
 	}
 	return frames.String()

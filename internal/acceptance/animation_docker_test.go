@@ -29,7 +29,7 @@ func TestRecordTheAnimation(t *testing.T) {
 		t.Skip("replaces files of the repository; run it with make animation")
 	}
 	const lab, down = "sharded-redis", "\x1b[B"
-	const rows, columns = 39, 100 // with fewer rows, the result would move the other panels
+	const rows, columns = 38, 112 // with fewer, the shards would share a box
 	const saved = repository + "testdata/screens/dashboard"
 	u := newUser(t, "animation")
 	running, err := u.client.State(t.Context(), lab)
@@ -43,7 +43,7 @@ func TestRecordTheAnimation(t *testing.T) {
 	env := []string{"COLORTERM=truecolor", "XDG_STATE_HOME=" + t.TempDir()}
 	c := camera{screen: u.screen(rows, columns, env, "dash", lab, "--theme", "dark", "--record", data)}
 	time.Sleep(20 * time.Second) // until the lab's start has left the averages
-	c.press(nextView + "\r")
+	c.press("\r") // the open list hides the view, which would answer the first question of the lesson
 	time.Sleep(time.Second) // until the list has opened
 	c.film(2 * time.Second)
 	c.runEntry("the control")
@@ -70,9 +70,6 @@ func TestRecordTheAnimation(t *testing.T) {
 	require.NoError(t, seen.Save(saved+".jsonl.zst"))
 }
 
-// nextView leaves the view "requests by shard", which would answer the first question of the lesson.
-const nextView = "v"
-
 var (
 	spinner   = regexp.MustCompile(`[◐◓◑◒] (kill a shard|eject dead shards|ddsctl)`)
 	countdown = regexp.MustCompile(`\ds left`)
@@ -83,7 +80,7 @@ var (
 func isCut(screen string) bool {
 	text := ansi.Strip(screen)
 	prepares := spinner.MatchString(text) && !countdown.MatchString(text)
-	return prepares || !strings.Contains(text, "keys by shard")
+	return prepares || !strings.Contains(text, "─ the last ")
 }
 
 // camera notes how much a command has written at each frame. Emulating the terminal then would slow down the lab.

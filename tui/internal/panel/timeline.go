@@ -127,12 +127,9 @@ func (t Timeline) hasTraffic() bool {
 	return f.Outcome.Requests().Unknown && slices.ContainsFunc(f.Snapshot.Nodes, isClient)
 }
 
-// since returns the time before which the timeline shows nothing. A recording lacks most of the time between its
-// trials, so each one starts a new timeline.
+// since returns the time before which the timeline shows nothing. Each trial starts a new one, because the
+// restarts that prepare it would look like an effect of its design.
 func (t Timeline) since() time.Time {
-	if !t.Lab.Trials.Recorded() {
-		return t.Since
-	}
 	_, trial, found := t.Lab.Trials.OnDisplay()
 	start := trial.Began.Add(-control.TrialLeadIn)
 	if found && start.After(t.Since) && start.Before(t.Lab.Feed.Snapshot.Time) {
