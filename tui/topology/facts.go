@@ -152,7 +152,7 @@ func (n *node) results(labelled bool) (facts []fact) {
 	if n.workloads == 0 {
 		return nil
 	}
-	if share := (telemetry.Traffic{Achieved: n.achieved, Succeeded: n.achieved - n.errs}).ErrorRate(); share > 0 {
+	if share := (telemetry.Traffic{Achieved: n.achieved, Succeeded: n.succeeded}).ErrorRate(); share > 0 {
 		ink := cell.Bad
 		if share < minErrors {
 			ink = cell.Warn

@@ -24,10 +24,10 @@ type node struct {
 	outsider bool
 	faults   []telemetry.Fault
 	// Totals of the workloads that a client runs: their number, their requests, and the highest p99.
-	workloads      int
-	achieved, errs float64
-	p99            float64
-	stalled        int // the requests that wait in workloads that get nothing
+	workloads           int
+	achieved, succeeded float64
+	p99                 float64
+	stalled             int // the requests that wait in workloads that get nothing
 
 	family   string   // the nodes that are placed together and can be folded into one box
 	alone    bool     // its family has no other node

@@ -22,7 +22,7 @@ func (m *Memory) traffic(all []telemetry.Traffic) {
 		}
 		if client != nil && !slices.Contains(m.Ignored, t.Workload) {
 			client.achieved += t.Achieved
-			client.errs += t.Achieved - t.Succeeded
+			client.succeeded += t.Succeeded
 			client.p99 = max(client.p99, t.Latency.P99)
 			if stalled {
 				client.stalled += t.InFlight

@@ -49,7 +49,7 @@ var (
 	failsInTopLine  = regexp.MustCompile(`([<\d.]+) % of requests fail|All requests fail`)
 	failsInTimeline = regexp.MustCompile(`[█░] ([<\d.]+) % fail`)
 	failsInClient   = regexp.MustCompile(`(?m)^[│║ ]*[╭┏] (?:\S )?client .*\n[│║ ]*[│┃] ?(?:([<\d.]+) % fail|all fail)`)
-	deadBox         = regexp.MustCompile(`✗|! \S+ kill`) // the second until the engine has reported the node's end
+	deadBox         = regexp.MustCompile(`✗|\bkilled\b`)
 	deadInTopLine   = regexp.MustCompile(`  (\S+) (?:has been|is) dead`)
 )
 
@@ -164,13 +164,13 @@ func TestTheRulesOfTheOverviewNoticeAContradiction(t *testing.T) {
 	require.Len(t, failing.panels, 3)
 
 	share := failingShare(failsInTopLine, failing.topLine) + " %"
-	for want, change := range map[string][2]string{
+	for want, change := range map[string][]string{
 		"the timeline has other failures":     {"█ " + share, "█ 3 %"},
 		"the client's box has other failures": {"│ " + share, "│ 3 %"},
 		"only the top line is healthy":        {share + " of requests fail", "All requests succeed"},
-		"no box is dead":                      {"✗", " "},
+		"no box is dead":                      {"✗", " ", "down, killed", "running"},
 	} {
-		found, _ := readOverview(strings.ReplaceAll(failing.text, change[0], change[1])).disagreements()
+		found, _ := readOverview(strings.NewReplacer(change...).Replace(failing.text)).disagreements()
 		assert.Equal(t, []string{want}, found)
 	}
 	assert.NotEqual(t, failing.panels, readOverview("\n"+failing.text).panels)

@@ -29,7 +29,8 @@ func (f *Feed) Replays(steps []moment.Played) {
 	f.timeline.deeds = nil
 	for _, step := range steps {
 		if !step.EventAt.IsZero() {
-			f.timeline.deeds = append(f.timeline.deeds, Deed{At: step.EventAt, Event: step.Event, Until: step.To})
+			until := slices.MaxFunc([]time.Time{step.To, step.Concluded}, time.Time.Compare)
+			f.timeline.deeds = append(f.timeline.deeds, Deed{At: step.EventAt, Event: step.Event, Until: until})
 		}
 	}
 }

@@ -21,8 +21,6 @@ type Board struct {
 	Table bool
 	// Unfocused is set while the arrow keys belong to another part of the page.
 	Unfocused bool
-	// Since is the time before which the timeline and the view show nothing, or zero.
-	Since time.Time
 
 	setting  setting // for which division was chosen
 	division division
@@ -40,7 +38,7 @@ func (b *Board) HasGraph() bool { return (b.Screen.Tier() == screen.Lists) == b.
 // Arrange draws the board, and returns the regions that it has left for the page's own panels.
 func (b *Board) Arrange(r cell.Region, own Own) (list, text cell.Region) {
 	views := b.views()
-	timeline := Timeline{Env: b.Env, Views: views.timed, Since: b.Since}
+	timeline := Timeline{Env: b.Env, Views: views.timed}
 	at := b.layout(r, own, views, timeline)
 
 	b.drawGraph(at.graph)
@@ -94,7 +92,7 @@ func (b *Board) drawViews(r cell.Region, views []int) {
 
 	for i, view := range views {
 		left, right := r.W*i/len(views), r.W*(i+1)/len(views)
-		for _, p := range b.Lab.Pictures(view, 1, b.Since) {
+		for _, p := range b.Lab.Pictures(view, 1, time.Time{}) {
 			if i == len(views)-1 {
 				p.Aside = b.withViewKey(p.Aside, right-left)
 			}

@@ -73,7 +73,7 @@ type division struct {
 type setting struct {
 	width, height, nodes, folds int
 	own                         Own
-	view                        *mechanism.View // the chosen one
+	view                        string // the chosen one, unless the page's text has its place
 	hasGraph, framed, withheld  bool
 }
 
@@ -84,8 +84,8 @@ func (b *Board) layout(r cell.Region, own Own, views shownViews, timeline Timeli
 		width: r.W, height: r.H, nodes: len(b.Lab.Feed.Memory.Names()), folds: b.Lab.Graph.Folds(), own: own,
 		hasGraph: b.HasGraph(), framed: b.framed(), withheld: b.Lab.ViewsWithheld(),
 	}
-	if all := b.Lab.Views; all.Chosen < len(all.All) {
-		now.view = all.All[all.Chosen]
+	if all := b.Lab.Views; all.Chosen < len(all.All) && own.TextRows == 0 {
+		now.view = all.All[all.Chosen].Name
 	}
 
 	if now != b.setting || len(b.Lab.Feed.History.Faults) == 0 {

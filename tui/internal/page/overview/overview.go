@@ -105,17 +105,15 @@ func (p *overview) drawBoard(r cell.Region) {
 	}
 }
 
-// drawResult draws the result card of a recorded step, with the lab above it if there is room.
+// drawResult draws the result card of a recorded step, below the topology if there is room. That has no figures,
+// because they would cover other seconds than those of the card.
 func (p *overview) drawResult(r cell.Region, result *card.Card) {
-	const minBoardRows = 12
 	_, rows := result.Canvas(r.W, r.H).Size()
-	if above := r.H - rows; above >= minBoardRows {
-		board := *p.board // the usual one keeps its layout
-		if found := p.Lab.Recorded.Current().Found; found != nil {
-			board.Since = found.From // the step's preparation would look like an effect
-		}
-		board.Arrange(r.Sub(0, 0, r.W, above), panel.Own{})
-		r = r.Sub(0, above, r.W, rows)
+	_, wished := p.Lab.Graph.Wishes()
+	if above := r.H - rows; above >= wished {
+		above = min(above, wished+frame)
+		panel.Graph{Env: p.Env, Bare: true}.Draw(r.Sub(0, 0, r.W, above))
+		r = r.Sub(0, above, r.W, r.H-above)
 	}
 	result.Draw(r)
 }
