@@ -113,7 +113,7 @@ func replayAnimation(t *testing.T, screens []string) string {
 	var now time.Time
 	session := &Session{Project: slug, Lab: slug, Views: lab.Format.Views, Outcome: lab.Format.Outcome, Logs: silentLogs{}}
 	commands := &tryFixture{kept: map[string]experiment.Log{}}
-	home := &animatedLab{lab: lab, fakeControls: fakeControls{fixture: commands}}
+	home := &animatedLab{lab: lab, now: &now, fakeControls: fakeControls{fixture: commands}}
 	o := Options{Commander: commands, Home: home, Now: func() time.Time { return now }, Still: true, Session: session}
 	lines := strings.Split(screens[0], "\n")
 	m := shown(t, o, ansi.StringWidth(lines[2]), len(lines), nil)
@@ -152,6 +152,18 @@ type animatedLab struct {
 	Home
 
 	lab *labs.Lab
+	now *time.Time
+}
+
+// Try lets each trial begin at once, and last as long as the recorded ones.
+func (a animatedLab) Try(
+	ctx context.Context, o experiment.Order, report func(experiment.Trial),
+) (experiment.Trial, error) {
+	const length = 7 * time.Second
+	return a.fakeControls.Try(ctx, o, func(trial experiment.Trial) {
+		trial.Began, trial.Ended = *a.now, a.now.Add(length)
+		report(trial)
+	})
 }
 
 func (a animatedLab) Controls() Controls { return a }

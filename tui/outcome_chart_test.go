@@ -258,11 +258,12 @@ func TestTheControlStandsBehindADesignOnTrial(t *testing.T) {
 		_, legend := timelineOf(m).Title()
 		assert.Equal(t, "⠒⠒⠒ control: a fixed ring", legend)
 
-		// A third of the control's requests have failed. The axis has about 2 columns for each second.
+		// A third of the control's requests have failed. The axis has about 10 columns for each second, and begins
+		// three seconds before the trial.
 		_, lines := drawnTimeline(m, 160, 16)
 		requests := strings.Join(lines[1:9], "\n")
-		assert.Regexp(t, area+`[⣀⠤⠒⠉]{10,17}`, requests)
-		assert.NotRegexp(t, `[⣀⠤⠒⠉][░█].{20,}[░█]`, requests, "it begins with the trial")
+		assert.Regexp(t, area+`[⣀⠤⠒⠉]{60,85}`, requests)
+		assert.Regexp(t, `0 ░{25,32}[⣀⠤⠒⠉]`, requests, "it begins with the trial")
 		assert.Contains(t, requests, "control's failures")
 	}
 }

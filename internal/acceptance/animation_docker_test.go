@@ -45,13 +45,13 @@ func TestRecordTheAnimation(t *testing.T) {
 	time.Sleep(20 * time.Second) // until the lab's start has left the averages
 	c.press("\r") // the open list hides the view, which would answer the first question of the lesson
 	time.Sleep(time.Second) // until the list has opened
-	c.film(2 * time.Second)
-	c.runEntry("the control")
-	c.film(2 * time.Second)
-	c.press(down)
 	c.film(1500 * time.Millisecond)
-	c.runEntry("a trade-off")
+	c.runEntry("the control")
+	c.film(1500 * time.Millisecond)
+	c.press(down)
 	c.film(time.Second)
+	c.runEntry("a trade-off")
+	c.film(500 * time.Millisecond)
 	c.press("q")
 	require.Zero(t, c.end())
 	u.run("lab", "down", lab)
@@ -93,8 +93,6 @@ type camera struct {
 func (c *camera) runEntry(result string) {
 	from := len(c.all())
 	c.press("\r")
-	c.filmUntil(from, "requests by shard") // each trial chooses this view
-	c.press(nextView)
 	c.filmUntil(from, result)
 }
 
