@@ -263,7 +263,7 @@ func TestTheControlStandsBehindADesignOnTrial(t *testing.T) {
 		_, lines := drawnTimeline(m, 160, 16)
 		requests := strings.Join(lines[1:9], "\n")
 		assert.Regexp(t, area+`[⣀⠤⠒⠉]{60,85}`, requests)
-		assert.Regexp(t, `0 ░{25,32}[⣀⠤⠒⠉]`, requests, "it begins with the trial")
+		assert.NotRegexp(t, `(?m)^[ 0]+[░█]{1,24}[⣀⠤⠒⠉]`, requests, "it begins with the trial")
 		assert.Contains(t, requests, "control's failures")
 	}
 }

@@ -43,8 +43,8 @@ func TestRecordTheAnimation(t *testing.T) {
 	env := []string{"COLORTERM=truecolor", "XDG_STATE_HOME=" + t.TempDir()}
 	c := camera{screen: u.screen(rows, columns, env, "dash", lab, "--theme", "dark", "--record", data)}
 	time.Sleep(20 * time.Second) // until the lab's start has left the averages
-	c.press("\r") // the open list hides the view, which would answer the first question of the lesson
-	time.Sleep(time.Second) // until the list has opened
+	c.press("\r")                // the open list hides the view, which would answer the first question of the lesson
+	time.Sleep(time.Second)      // until the list has opened
 	c.film(1500 * time.Millisecond)
 	c.runEntry("the control")
 	c.film(1500 * time.Millisecond)
