@@ -91,24 +91,32 @@ func (p *learn) drawLiveBeside(r cell.Region, l *lesson.Lesson) {
 // fit. They are the same for all steps, whatever view they show, so that no box moves.
 func (p *learn) lessonLabRows(r cell.Region) int {
 	reserve := p.Lab.ViewRows()
-	if reserve == 0 {
+	if reserve == 0 || p.Lab.Feed.Snapshot.FiguresOnly { // an incident has no steps, and shows no views
 		return 0
 	}
+	const notices = 1
+	least := minGraphRows + notices
 	if p.Screen.Height >= screen.TabsHeight {
-		reserve += outcomeRows
+		reserve, least = reserve+outcomeRows, max(least, p.rowsForBoxes()+notices)
 	}
 	if r.W >= minChartBeside {
 		reserve = max(reserve, minChartHeight)
 	}
 
-	const notices = 1
 	most := r.H * 2 / 5
-	for rows := min(max(r.H/2-reserve, minGraphRows+notices), most); rows <= most; rows++ {
+	for rows := min(max(r.H/2-reserve, least), most); rows <= most; rows++ {
 		if p.whole.Fits(r.W, rows-notices) {
 			return rows
 		}
 	}
 	return 0
+}
+
+// rowsForBoxes returns the height that the topology keeps before the timeline gets any.
+func (p *learn) rowsForBoxes() int {
+	const folded = 8 // enough if replicas share their boxes
+	_, wished := p.whole.Wishes()
+	return min(wished, folded)
 }
 
 // liveAbove arranges as much of the topology, the view and a chart as fits above a lesson. It returns their height, and
@@ -127,8 +135,7 @@ func (p *learn) liveAbove(r cell.Region, l *lesson.Lesson) (height int, draw fun
 		borrowed = borrowedRows
 	}
 	labRows, viewRows := p.lessonLabRows(r), min(shown.rows(), r.H/2-1)
-	_, wished := p.whole.Wishes()
-	viewed := shown.view != nil || (shown.timeline != nil && wished < most-viewRows) // it takes no box's rows
+	viewed := shown.view != nil || (shown.timeline != nil && p.rowsForBoxes() < most-viewRows)
 	if charted && r.W >= minChartBeside {
 		viewRows = max(viewRows, minChartHeight)
 	}
