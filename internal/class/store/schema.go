@@ -44,7 +44,7 @@ func (s *Store) backUpForMigration(ctx context.Context, dir string) error {
 	}
 	if err != nil {
 		err = fmt.Errorf("back up the class of an older ddsctl before converting it: %w", err)
-		return hint.Wrap(err, "make room in "+dir+", and run the command again")
+		return hint.Wrap(err, "make room in %s, and run the command again", dir)
 	}
 	return nil
 }

@@ -92,14 +92,6 @@ func someOf(names []string) string {
 	return strings.Join(names, ", ")
 }
 
-// pathOf returns the place of a file of the working tree in the checkout. Any other path stays as it is.
-func (c checkout) pathOf(original string) string {
-	if inside, ok := sandbox.Inside(c.original, original); ok {
-		return filepath.Join(c.root, inside)
-	}
-	return original
-}
-
 func within(folder, path string) bool {
 	_, inside := sandbox.Inside(folder, path)
 	return inside
