@@ -390,7 +390,7 @@ test("the projector draws curves as charts, in both colour schemes", async (t) =
     const chart = projector.locator("svg image").first();
     lecture.press("\rnnn");
     const { width, drawing } = await chart.evaluate(async ({ href }) => {
-      const image = Object.assign(new Image(), { src: href.baseVal });
+      const image = Object.assign(new globalThis.Image(), { src: href.baseVal });
       await image.decode(); // it fails if the page's policy refuses the image
       return { width: image.width, drawing: atob(href.baseVal.split(",")[1]) };
     });

@@ -1,4 +1,5 @@
 """Accepts every mail, and appends its recipients to /data/sent."""
+
 import re
 from socketserver import StreamRequestHandler, ThreadingTCPServer
 
