@@ -111,7 +111,8 @@ func replayAnimation(t *testing.T, screens []string) string {
 	lab, err := labs.Open(t.Context(), slug, labs.Options{})
 	require.NoError(t, err)
 	var now time.Time
-	session := &Session{Project: slug, Lab: slug, Views: lab.Format.Views, Outcome: lab.Format.Outcome, Logs: silentLogs{}}
+	session := &Session{Project: slug, Lab: slug, Views: lab.Format.Views, Logs: silentLogs{}}
+	session.Outcome = lab.Format.Outcome
 	commands := &tryFixture{kept: map[string]experiment.Log{}}
 	home := &animatedLab{lab: lab, now: &now, fakeControls: fakeControls{fixture: commands}}
 	o := Options{Commander: commands, Home: home, Now: func() time.Time { return now }, Still: true, Session: session}

@@ -32,7 +32,9 @@ func TestTheFirstPageSaysWhatWasMeasured(t *testing.T) {
 			s.Traffic = nil
 			s.Sources = absent("traffic")
 		},
-		`(?s)links not measured.*faults are not known yet.*requests .* not measured`: func(_ *Model, s *telemetry.Snapshot) {
+		`(?s)links not measured.*faults are not known yet.*requests .* not measured`: func(
+			_ *Model, s *telemetry.Snapshot,
+		) {
 			s.Traffic = nil
 			s.Sources = absent("cgroup")
 		},

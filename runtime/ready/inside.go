@@ -62,7 +62,8 @@ func (w *Waiter) healthcheck(ctx context.Context, target Target) error {
 		return fmt.Errorf("its healthcheck failed several times: %w", ErrHopeless)
 	case "":
 		if c.Running() {
-			return fmt.Errorf("another service waits until it is healthy, but neither the service nor its image has a healthcheck: %w", ErrHopeless)
+			return fmt.Errorf("another service waits until it is healthy, "+
+				"but neither the service nor its image has a healthcheck: %w", ErrHopeless)
 		}
 	}
 	return errors.New("the first healthcheck has not succeeded yet")

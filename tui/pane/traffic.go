@@ -226,7 +226,9 @@ func Heat(r cell.Region, d Data, name string) {
 	}
 	n := max(r.W-8, 0) * per
 	columns := timeplot.Stretch(w.Histograms[max(len(w.Histograms)-n, 0):], n)
-	timeplot.Heat{Columns: columns, Per: per, Fine: d.Color && !d.ASCII, Samples: n, Bands: d.bands(n), Format: numfmt.Seconds}.Draw(r.Sub(0, 0, r.W-1, r.H))
+	timeplot.Heat{
+		Columns: columns, Per: per, Fine: d.Color && !d.ASCII, Samples: n, Bands: d.bands(n), Format: numfmt.Seconds,
+	}.Draw(r.Sub(0, 0, r.W-1, r.H))
 }
 
 // Histogram draws the latencies of a workload in the last window as bars.

@@ -135,7 +135,8 @@ func (m *Memory) failuresInBox(l *link) bool {
 	counts := func(s Strain) bool {
 		return slices.Contains([]symptom.Kind{symptom.Fails, symptom.Rejects, symptom.NoAnswer}, symptom.Kind(s.Word))
 	}
-	return to.out() || slices.ContainsFunc(to.strains, counts) || (from.succeeded < from.achieved && from.work.links == 1)
+	callerFails := from.succeeded < from.achieved && from.work.links == 1
+	return to.out() || slices.ContainsFunc(to.strains, counts) || callerFails
 }
 
 // recentTime is how long a count of incidents stands out after it has grown.

@@ -68,7 +68,7 @@ func (s Subject) Frames(ctx context.Context, r recording.Recording) ([]Frame, er
 			wide.Width, wide.Height = 120, 36
 			replayed := wide
 			replayed.Title, replayed.About, replayed.Lesson = "At the main moment", trylist.About(lab.Format), false
-			replayed.Step = &moment.Played{Step: step.Step, To: step.Concluded, EventAt: step.EventAt} // without the card
+			replayed.Step = &moment.Played{Step: step.Step, To: step.Concluded, EventAt: step.EventAt} // no card
 			frames = slices.Insert(frames, 1, replayed, wide)
 		}
 	}

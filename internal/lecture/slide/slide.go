@@ -61,7 +61,8 @@ func (s Slide) Draw() *cell.Canvas {
 	}
 	top := max(bodyTop, 1+len(caption))
 	for y, line := range s.Body {
-		line.Draw(r.Sub(0, top, Width, bodyTop+Rows-top), min(1, max(0, Width-line.Width())), y) // the lab has no margin
+		margin := min(1, max(0, Width-line.Width())) // the lab has none
+		line.Draw(r.Sub(0, top, Width, bodyTop+Rows-top), margin, y)
 	}
 	r.Text(1, Height-2, s.Status, bold(s.Ink), columns)
 	r.Fill(0, Height-1, Width, 1, cell.Banner)

@@ -92,7 +92,9 @@ func TestOnlyAChangeThatFailsTwiceBesideAWorkingControlIsWorse(t *testing.T) {
 			own: starts{started, crashed, crashed}, want: expect.Fails,
 		},
 		"two tries, the working tree did not start: node": {own: starts{crashed, crashed}, want: expect.Fails},
-		"in one of two tries":                             {own: starts{started, crashed, started}, want: expect.Unknown},
+		"in one of two tries": {
+			own: starts{started, crashed, started}, want: expect.Unknown,
+		},
 		"main does not start on the data that it has written itself": {
 			control: starts{started, crashed}, own: starts{started, crashed, crashed}, want: expect.Unknown,
 		},

@@ -97,7 +97,9 @@ func (b *Board) layout(r cell.Region, own Own, views shownViews, timeline Timeli
 func (d division) places(r cell.Region, listWidth int) places {
 	rest, below := max(r.W-listWidth, 0), d.top+d.middle
 	at := places{
-		graph: r.Sub(0, 0, r.W, d.top), middle: r.Sub(0, d.top, r.W, d.middle), timeline: r.Sub(0, below, r.W, d.bottom),
+		graph:    r.Sub(0, 0, r.W, d.top),
+		middle:   r.Sub(0, d.top, r.W, d.middle),
+		timeline: r.Sub(0, below, r.W, d.bottom),
 	}
 
 	switch d.list {
