@@ -187,7 +187,7 @@ var (
 	otherKeys = regexp.MustCompile(`\.(` + strings.Join([]string{
 		`title|summary|pattern|section|terms|cluster|text|label|about|why|figure|note|question|quantity|baseline`,
 		`conclusion|event|hints|choices|cause|alert|alike|teaches|mark|row|part|unit|tones|exclusive|example|advice`,
-		`conclusion_if`,
+		`conclusion_if|problem`,
 		`try|run\[\]|match|prints|typed|ready|stats|setup|mix|inputs|keys|operation|outcomes|flags|defaults`,
 		`compose|files|file|path|edits|settings|scheme|parameters|worth|otherwise|condition|price_in_words|figures`,
 		`id|kind|role|machine|variant|view|show|code|exercise|fixes|experiment|before$|answered_by|stage|model|key`,

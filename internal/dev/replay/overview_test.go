@@ -132,10 +132,10 @@ func holdsTogether(t *testing.T, s Subject, width, height int) {
 			found = append(found, "a panel has moved since\n"+before.text)
 		}
 
-		if mistakes += len(found); mistakes == len(found) { // the first frame is enough to read
+		if mistakes == 0 { // the first frame with one is enough to read
 			assert.Empty(t, found, o.text)
 		}
-		before, earlier, compared = o, now, compared+count
+		before, earlier, compared, mistakes = o, now, compared+count, mistakes+len(found)
 	})
 	t.Logf("%d statements compared at %dx%d", compared, width, height)
 }
