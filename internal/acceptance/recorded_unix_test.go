@@ -9,7 +9,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -43,19 +42,12 @@ func (s *screen) seesOffer(lab string) {
 	s.sees(`^Play the recording of ` + lab + `\? .*\[Y/n\]\s*$`)
 }
 
-// busiestShards returns the shard with the most requests according to the links of a frame, and to its bar.
-func busiestShards(t *testing.T, frame string) (onLinks, inBar int) {
-	highest := func(pattern string) (shard int) {
-		found, most := regexp.MustCompile(pattern).FindAllStringSubmatch(frame, -1), 0
-		require.Len(t, found, 3, frame)
-		for i, match := range found {
-			if number, _ := strconv.Atoi(match[1]); number > most {
-				shard, most = i+1, number
-			}
-		}
-		return shard
-	}
-	return highest(`(\d+)/s \S+▶│ hit`), highest(`redis-\d (\d+) %`)
+// showsOneRate checks that the top line, the client's box and the timeline of a frame have the same rate.
+func showsOneRate(t *testing.T, frame string) {
+	inTopLine := regexp.MustCompile(`All (\d+) requests/s succeed`).FindStringSubmatch(frame)
+	require.NotNil(t, inTopLine, frame)
+	assert.Contains(t, frame, "│ "+inTopLine[1]+"/s ")
+	assert.Contains(t, frame, " "+inTopLine[1]+"/s served")
 }
 
 func TestEachPageOfARecordingSaysWhatNeedsALiveLab(t *testing.T) {
@@ -119,8 +111,7 @@ func TestWithoutAnEngineTheDashboardOffersARecording(t *testing.T) {
 	s.seesOffer("sharded-redis")
 	s.press("\r")
 	s.sees("‖ recording", "twemproxy", "enter try")
-	onLinks, inBar := busiestShards(t, s.frame(24, 80))
-	assert.Equal(t, onLinks, inBar)
+	showsOneRate(t, s.frame(24, 80))
 	s.press("\r\r")
 	s.sees("▸ recording", `a fixed ring .* left`)
 	s.press("\x1b[B\r")
