@@ -82,7 +82,7 @@ func TestTheWatchAndTheDashboardShowTheSameMemory(t *testing.T) {
 	cpu, memory := 0.1, int64(100<<20)
 	s.Nodes[1].CPU, s.Nodes[1].Memory = &cpu, &memory
 	session := &tui.Session{Project: s.Project, Source: oneSnapshot{only: s}}
-	canvas, _, err := tui.Still(t.Context(), tui.Options{Session: session}, 200, 60, 1)
+	canvas, _, err := tui.Still(t.Context(), tui.Options{Session: session}, 79, 24, 1) // it has a table of nodes
 	require.NoError(t, err)
 	require.Contains(t, canvas.Encode(&cell.Palette{Plain: true}), " 105 MB")
 	require.Regexp(t, `(?m)^`+s.Nodes[1].Name+` .* 105 MB `, (&table{}).draw(s))
