@@ -60,7 +60,7 @@ func (s *stroke) weigh(rates scale) {
 	}
 }
 
-// look determines weight and colour. A line is red where trouble starts, and yellow where it is passed on.
+// look chooses a line's weight and colour. A line is red where trouble starts, and yellow where it is passed on.
 func (s *stroke) look(rates scale) {
 	s.weigh(rates)
 	failing := !s.load.neutral && s.load.errors() >= minErrors

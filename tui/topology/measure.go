@@ -64,7 +64,7 @@ func (z size) width(it *item) int {
 	if role := it.role(); role != "" && !it.folded() {
 		extra = cell.Width(role) + 1
 	}
-	if z.height == 1 || it.folded() { // its figures stand beside names
+	if z.height == 1 || it.folded() { // its figures are next to names
 		extra = max(extra, len(" ★ leader"))
 		least = max(least, bare+min(2*(z.box-minFullBox), len(" killed")))
 	}

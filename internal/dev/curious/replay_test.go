@@ -165,7 +165,7 @@ func sizeForAll(views []format.View) (width, height int) {
 			width += viewWidth
 		}
 	}
-	if width > 0 { // the views without a time axis stand side by side
+	if width > 0 { // the views without a time axis are side by side
 		height += viewHeight
 	}
 	return max(width, 2*viewWidth), height

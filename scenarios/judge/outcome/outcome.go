@@ -39,7 +39,7 @@ const (
 // Troubled reports whether the state is Degraded or Bad.
 func (s State) Troubled() bool { return s >= Degraded }
 
-// NotMeasured stands in place of a value that is not known.
+// NotMeasured is shown in place of a value that is not known.
 const NotMeasured = "not measured"
 
 // keep is the number of points that a series has at least, once that many have been added.

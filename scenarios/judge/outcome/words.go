@@ -24,7 +24,7 @@ func statement(state State, fact, comparison, details string) Statement {
 	return Statement{State: state, Long: fact + comparison + details, Usual: fact + comparison, Short: fact}
 }
 
-// Statements describes the outcome, the most important fact first. Trouble never stands beside good news.
+// Statements describes the outcome, the most important fact first. It omits good news while there is trouble.
 func (t *Tracker) Statements() []Statement {
 	const outage = 0.25 // the fraction of failed requests that matters more than any figure
 	var all []Statement
@@ -60,7 +60,7 @@ func (f *Figure) statement() (Statement, bool) {
 	}
 
 	state := Unmeasured
-	if f.value != nil && f.value.silent { // it may be bad, so no good news must stand beside it
+	if f.value != nil && f.value.silent { // it may be bad, so good news is omitted
 		state = Degraded
 	}
 	return statement(state, f.Name+": "+NotMeasured, "", ""), !f.idle

@@ -52,7 +52,7 @@ const (
 	minViewRows  = 4
 )
 
-// listPlace is what the page's list stands beside.
+// listPlace is the position of the page's list.
 type listPlace int
 
 const (
