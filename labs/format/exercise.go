@@ -250,6 +250,9 @@ type Check struct {
 	Window workload.Duration `json:"window,omitempty" yaml:"window,omitempty"`
 	// Command is a command that runs in a node, with the expected result.
 	Command *Command `json:"command,omitempty" yaml:"command,omitempty"`
+	// Simulated means that the command needs only the node's image and files, and no running lab. Such checks run
+	// first, in a container without a network, and files that fail them are not applied.
+	Simulated bool `json:"simulated,omitempty" yaml:"simulated,omitempty" wording:"true"`
 	// File is a file of the copy, with the expected contents.
 	File *FileCheck `json:"file,omitempty" yaml:"file,omitempty"`
 	// History is a history of the lab's clients, with the expected result of its check.

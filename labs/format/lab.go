@@ -58,6 +58,8 @@ type Lab struct {
 	Outcome Outcome `json:"outcome,omitzero" yaml:"outcome,omitempty" wording:"true"`
 	// Views are live pictures of the lab's mechanism. The first one is shown unless another is chosen.
 	Views []View `json:"views,omitempty" yaml:"views,omitempty"`
+	// Items are the jobs, events or parts that the dashboard can follow one by one.
+	Items *Items `json:"items,omitempty" yaml:"items,omitempty" wording:"true"`
 	// Routes are the requests that are meant to wait, or whose errors are expected.
 	Routes []Route `json:"routes,omitempty" yaml:"routes,omitempty"`
 	// Workloads are the traffic that starts with a disposable lab or a private copy. In a user's own project, it waits

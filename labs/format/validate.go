@@ -34,6 +34,7 @@ func (l *Lab) validate() error {
 	c.allowHosts(l.AllowHosts)
 	c.links(l.Links)
 	c.outcome(l.Outcome)
+	c.items(l.Items)
 	c.views("views", l.Views)
 	c.routes(l.Routes)
 	c.workloads("workloads", l.Workloads)

@@ -114,7 +114,7 @@ func criteria(ex format.Exercise) format.Exercise {
 	kept.Do = &format.Do{All: allOrNothing(ex)}
 	for _, c := range ex.Checks() {
 		c.Steps, c.Window, c.Within, c.Command = nil, 0, 0, judged(c.Command)
-		c.Figure, c.Unit = "", ""
+		c.Figure, c.Unit, c.Simulated = "", "", false
 		if t := c.Throughout; t != nil {
 			c.Throughout = &format.Throughout{Workload: t.Workload, Failed: t.Failed}
 		}
