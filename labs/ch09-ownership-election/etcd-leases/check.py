@@ -6,13 +6,16 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import NoReturn
 
-import harness  # only in the lab: ddsctl lab exec etcd-leases contender-1 python3 /app/check.py
+import contender  # only in the lab: ddsctl lab exec etcd-leases contender-1 python3 /app/check.py
+import harness
 import plumbing
 import virtual_time
 from virtual_time import now
 
 PROGRAM = Path(__file__).with_name("owner.py")
+CANNOT_SIMULATE = 77
 
 # All times are in seconds.
 MIN_TTL, MAX_TTL = 2, 9
@@ -33,7 +36,7 @@ class Case:
     story: str
     renewals: float = math.inf  # how many succeed before the outage, which starts just before the next one
     outage: float = math.inf
-    failure_takes: float = plumbing.TIMEOUT
+    failure_takes: float = contender.TIMEOUT
     response_takes: float = FAST
     last_response_takes: float | None = None  # for the last renewal before the outage
     use_takes: float = FAST
@@ -50,7 +53,7 @@ class Case:
     told_at: float = math.inf  # that the lease is gone
     uses: list[tuple[float, float]] = field(default_factory=list)  # when each began, and what was left of the lease
     returned: bool = False
-    over: bool = False
+    over: bool = False  # the lock was handed over
 
     def grant(self, ttl: int) -> None:
         harness.require(isinstance(ttl, int) and ttl >= MIN_TTL, f"the TTL must be {MIN_TTL} or more whole seconds")
@@ -58,13 +61,21 @@ class Case:
             ttl <= MAX_TTL,
             f"with a TTL of {ttl} s, the vault can be unused for {ttl} s after a crash: keep it below {MAX_TTL + 1} s",
         )
+        if self.ttl:
+            cannot_simulate("a second lease in one call of own")
         self.ttl = ttl
         self.extend(self.response_takes)
 
     def lock(self) -> bool:
+        is_free, has_lease = not (self.taken or self.locked), now() < self.end
         time.sleep(self.response_takes)
-        self.locked = not self.taken
-        return self.locked
+        if not is_free:
+            self.end = 0  # a contender that loses the race revokes its lease
+            return False
+        if not has_lease:
+            raise ConnectionError("etcd does not know the lease")
+        self.locked = True
+        return True
 
     def extend(self, response_takes: float) -> None:
         self.end = end = now() + self.ttl
@@ -72,6 +83,9 @@ class Case:
         self.known_end = end
 
     def keep_alive(self) -> bool:
+        if self.over:
+            time.sleep(FAST)
+            return False
         if self.renewed >= self.renewals:
             self.outage_from = min(self.outage_from, now())
         failing = self.outage_from <= now() < self.outage_from + self.outage
@@ -90,7 +104,8 @@ class Case:
 
     def use_vault(self) -> None:
         if self.over:
-            raise plumbing.HandOver
+            time.sleep(FAST)
+            return
         if not self.locked:
             self.fail("the contender used the vault without the lock")
         harness.progress()
@@ -104,9 +119,21 @@ class Case:
 cases: list[Case] = []  # a lease's ID is the number of its case
 
 
+def cannot_simulate(what: str) -> NoReturn:
+    harness.end(CANNOT_SIMULATE, f"cannot simulate: {what}")
+
+
 def grant(ttl: int) -> int:
     cases[-1].grant(ttl)
     return len(cases)
+
+
+def lock(lease: int) -> bool:
+    return cases[lease - 1].lock()
+
+
+def keep_alive(lease: int) -> bool:
+    return cases[lease - 1].keep_alive()
 
 
 def time_of_day() -> float:
@@ -118,32 +145,33 @@ def duration(seconds: float) -> str:
 
 
 def play(own: Own, case: Case) -> Case:
-    """Lets own run for several leases, and then ends it as a handover would."""
+    """Lets own run for several leases. If it is still the owner then, its lease is revoked as for a handover."""
 
     def run() -> None:
         with harness.reporting():
-            try:
-                own()
-                case.returned = not case.over
-            except plumbing.HandOver:
-                pass
+            own()
+        case.returned = not case.over
 
     cases.append(case)
     harness.case(case.story)
     thread = threading.Thread(target=run, daemon=True)
     thread.start()
-    thread.join(MAX_TTL)
-    thread.join(3 * case.ttl)
+    thread.join(MIN_TTL)
+    thread.join(3 * (case.ttl or MAX_TTL))
     if thread.is_alive() and not case.uses:
         harness.fail_blocked()
     if not case.uses and not case.taken:
         case.fail("own returned without having used the vault")
 
+    if case.returned:
+        time.sleep(2 * case.ttl + contender.TIMEOUT)
+        if case.end > now():
+            case.fail("the lease is still being renewed after the owner has stopped, so nobody can take over")
+
     case.over = True
-    thread.join(MAX_TTL)
-    time.sleep(3 * case.ttl)
-    if case.end > now():
-        case.fail("the lease is still being renewed after the owner has stopped, so nobody can take over")
+    thread.join(2 * case.ttl)
+    if thread.is_alive():
+        case.fail("own has not returned, although etcd no longer knows its lease")
     return case
 
 
@@ -228,30 +256,31 @@ def outlasts(own: Own) -> str:
     return found
 
 
-def serve(own: Own) -> None:
-    harness.succeed(check(own))
+def send_directly(operation: str, _request: object) -> NoReturn:
+    cannot_simulate(f"etcd's {operation} without grant, lock or keep_alive")
 
 
 def report(failure: threading.ExceptHookArgs) -> None:
     with harness.reporting():
-        if failure.exc_value and not isinstance(failure.exc_value, plumbing.HandOver):
+        if failure.exc_value:
             raise failure.exc_value
 
 
-check = harness.choose(stops, works, outlasts)
-vars(plumbing).update(
-    grant=grant,
-    lock=lambda lease: cases[lease - 1].lock(),
-    keep_alive=lambda lease: cases[lease - 1].keep_alive(),
-    use_vault=lambda: cases[-1].use_vault(),
-    serve=serve,
-)
-threading.excepthook = report
+def main() -> None:
+    check = harness.choose(stops, works, outlasts)
+    vars(plumbing).update(grant=grant, lock=lock, keep_alive=keep_alive, use_vault=lambda: cases[-1].use_vault())
+    vars(plumbing).update(serve=lambda own: harness.succeed(check(own)))
+    vars(contender.etcd).update(call=send_directly, stream=send_directly)
+    threading.excepthook = report
 
-# The harness adds the skipped time to these clocks. They stand still, so that a busy machine changes no verdict.
-vars(virtual_time).update(_real_clock=lambda: 0.0)
-vars(time).update(monotonic=lambda: 1000.0, perf_counter=lambda: 1000.0, time=time_of_day)
+    # The harness adds the skipped time to these clocks. They stand still, so that a busy machine changes no verdict.
+    vars(virtual_time).update(_real_clock=lambda: 0.0)
+    vars(time).update(monotonic=lambda: 1000.0, perf_counter=lambda: 1000.0, time=time_of_day)
 
-harness.watch(PROGRAM)
-harness.run()
-harness.fail(f"{PROGRAM.name} ended without calling serve")
+    harness.watch(PROGRAM)
+    harness.run()
+    harness.fail(f"{PROGRAM.name} ended without calling serve")
+
+
+if __name__ == "__main__":
+    main()

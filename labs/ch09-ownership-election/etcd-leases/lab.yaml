@@ -307,9 +307,11 @@ exercises:
         - &stops
           text: the owner stops at least 0.5 s before its lease ends
           command: {node: contender-1, run: [python3, /app/check.py, stops], timeout: 30s}
+          simulated: true
         - &works
           text: it renews after a third of the TTL, and works until the last second of its lease
           command: {node: contender-1, run: [python3, /app/check.py, works], timeout: 30s}
+          simulated: true
         - text: a real owner that is cut off stops before the next one begins
           steps:
             - *own
@@ -353,6 +355,7 @@ exercises:
           figure: tolerated outage
           unit: ms
           command: {node: contender-1, run: [python3, /app/check.py, outlasts], timeout: 30s, match: 'outage of (\d+) ms', number: {min: 3001}}
+          simulated: true
         - text: a real outage of three seconds changes nothing, and there is only one owner
           steps:
             - *own

@@ -2,6 +2,7 @@ package check_test
 
 import (
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 
@@ -96,6 +97,21 @@ func TestAnOwnerMayWatchItsClockInAnyWay(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			require.Empty(t, clockTask.rejection(t, changedOwner(t, edits...)))
 		})
+	}
+}
+
+func TestAnOwnerMayUseAsyncio(t *testing.T) {
+	program, err := os.ReadFile("../../../labs/testdata/programs/asyncio_owner.py")
+
+	require.NoError(t, err)
+	require.Empty(t, clockTask.rejection(t, string(program)))
+}
+
+func TestAnOwnerIsNotBlamedForWhatIsNotSimulated(t *testing.T) {
+	for _, call := range []string{"grant(TTL)", `__import__("plumbing").etcd.revoke(lease)`} {
+		program := changedOwner(t, ownerEvent, ownerEvent+"    "+call+"\n")
+
+		require.Regexp(t, "^cannot simulate: .+$", clockTask.rejection(t, program))
 	}
 }
 
