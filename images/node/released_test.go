@@ -18,7 +18,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/images/node/contender"
 	"github.com/ddsctl/ddsctl/images/node/dictionary"
 	"github.com/ddsctl/ddsctl/images/node/functions"
 	"github.com/ddsctl/ddsctl/images/node/join"
@@ -74,7 +73,6 @@ func services(t *testing.T) map[string]http.Handler {
 	sender, err := producer.New(producer.Options{Brokers: []string{"127.0.0.1:1"}})
 	require.NoError(t, err)
 	return map[string]http.Handler{
-		"contender":          new(contender.Contender).Handler(),
 		"dictionary":         new(dictionary.Server).Handler(),
 		"functions":          host.Handler(),
 		"join":               new(join.Server).Handler(),
@@ -136,6 +134,9 @@ func eachReleasedRoute(t *testing.T, check func(name string, service router, pat
 			name, ours := strings.CutPrefix(folder, "images/node/")
 			if !ours {
 				continue // internal/class/server has its own test
+			}
+			if name == "contender" {
+				continue // contender.py in the image python serves these routes now
 			}
 			if slices.Contains(removedServices, name) {
 				require.NoDirExists(t, name)

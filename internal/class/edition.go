@@ -34,6 +34,7 @@ var additions = []struct {
 	{3, []string{"etcd-locks"}, []string{"need-an-election"}},
 	{4, []string{"sharded-memcache"}, []string{"invalidate"}},
 	{4, []string{"kafka-pubsub"}, []string{"when-to-commit"}},
+	{5, []string{"etcd-locks"}, []string{"release-it"}},
 }
 
 // Migrated returns a loaded assignment in today's edition: what its whole labs have got since then is left out.

@@ -49,7 +49,7 @@ func TestOnlyTheSettingsOfTasksMayChange(t *testing.T) {
 			"calls.stock.path in shop.yaml"},
 		"a removed setting": {"retry-storm", "shop.yaml", "attempts: 3, ", "", "calls.stock.attempts in shop.yaml"},
 		"the flag":          {"etcd-cluster", composeFile, `--election-timeout, "3000"`, "--election-timeout=2000", ""},
-		"another spelling":  {"etcd-locks", composeFile, "--ttl, 3s", "--ttl=3s", ""},
+		"another spelling":  {"replicated-service", composeFile, "--load, 5s", "--load=5s", ""},
 		"another flag": {"signup-flow", composeFile, "http://accounts:8080", "http://mail:8080",
 			"services.profiles.command.--post in compose.yaml"},
 		"an anchor": {"sharded-redis", composeFile, "64mb", "1gb",

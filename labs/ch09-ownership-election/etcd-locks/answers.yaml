@@ -23,10 +23,10 @@ holder-dies:
   wrong_numbers: [0, 1000, "<2000", ">3500", "{{orders}}", "<{{orders * 2}}", ">{{orders * 3.5}}"]
   misconceptions:
     low: A killed owner cannot release the lock, and etcd does not watch its process. What has to happen before the key disappears?
-    high: The other contenders watch the key, and react at once. Does the lease start at the crash, or earlier?
+    high: The other contenders read the key ten times per second. Does the lease start at the crash, or earlier?
   explanation: |
     Between 2 and 3.5 seconds: the TTL, minus the age of the last renewal, plus up to half a second until etcd notices the expiry.
-    The others learn about it immediately, because they watch the key.
+    The others find out almost at once, because they read the key ten times per second.
 
     So the TTL determines how long failover takes. A shorter lease makes it faster, but it needs more renewals and
     makes it more likely that an owner loses the lock while it is still alive.
@@ -116,6 +116,38 @@ fence-it:
 
     The token has to grow with each owner. A random number does not do that, but etcd's revision does, because every write in the cluster
     increases it.
+
+release-it:
+  solution:
+    about: etcd deletes the key only if it is still the one that this owner has created.
+    edits:
+      - file: lock.py
+        old: "    etcd.delete(LOCK)\n"
+        new: |2
+              mine = Compare(LOCK, created=token)
+              etcd.txn(when=[mine], then=[Delete(LOCK)])
+  wrong:
+    - about: the owner reads the key, and then deletes it
+      edits:
+        - file: lock.py
+          old: "    etcd.delete(LOCK)\n"
+          new: |2
+                lock = etcd.get(LOCK)
+                if lock and lock.created == token:
+                    etcd.delete(LOCK)
+      fails: a late release
+    - about: the transaction compares the name
+      edits: [{file: lock.py, old: "    etcd.delete(LOCK)\n", new: "    etcd.txn(when=[Compare(LOCK, value=NAME)], then=[Delete(LOCK)])\n"}]
+      fails: a late release
+    - about: the lock is left to expire
+      edits: [{file: lock.py, old: "    etcd.delete(LOCK)\n", new: ""}]
+      fails: frees it at once
+  explanation: |
+    A release is a write like any other, and can arrive late. If it deletes the next owner's key, a third contender takes the lock. The
+    second one does not even notice, because its lease is still alive.
+
+    So etcd has to check and delete in one atomic step, with something that identifies this one lock: the revision that created the key,
+    or its lease. Revoking the lease works too, because that deletes only the keys that are still attached to it.
 
 need-an-election:
   answer: b

@@ -1,5 +1,5 @@
-# Three contenders that want to use the same vault, and a lock in etcd that decides which of them may. Start it with
-# `ddsctl lab up etcd-locks`, or with `docker compose up` after `ddsctl image build` has built the images.
+# Three contenders that want to use the same vault, and a lock in etcd that decides which of them may. Each runs lock.py.
+# Start it with `ddsctl lab up etcd-locks`, or with `docker compose up` after `ddsctl image build` has built the images.
 name: etcd-locks
 
 x-node: &node
@@ -15,12 +15,14 @@ x-node: &node
 
 x-contender: &contender
   <<: *node
-  command: [node, contender, --ttl, 3s]
-  healthcheck: &alive
-    test: [CMD, /ddsctl, node, fetch, "http://127.0.0.1:8080/healthz"]
-    interval: 5s
-    timeout: 10s
-    retries: 12
+  image: ddsctl/python
+  init: true
+  command: [python3, /app/lock.py]
+  stop_signal: SIGTERM
+  configs:
+    - {source: lock, target: /app/lock.py}
+    - {source: release-check, target: /app/release/check.py}
+  mem_limit: 128m
   depends_on:
     etcd: {condition: service_healthy}
     vault: {condition: service_healthy}
@@ -60,7 +62,11 @@ services:
       program: {condition: service_completed_successfully}
     mem_limit: 128m
     ports: ["127.0.0.1:20911:8080"]
-    healthcheck: *alive
+    healthcheck:
+      test: [CMD, /ddsctl, node, fetch, "http://127.0.0.1:8080/healthz"]
+      interval: 5s
+      timeout: 10s
+      retries: 12
 
   contender-1: {<<: *contender, hostname: contender-1}
   # These two start later, so that contender-1 is the first owner.
@@ -74,6 +80,8 @@ services:
     environment: {ETCDCTL_ENDPOINTS: "etcd:2379"}
 
 configs:
+  lock: {file: ./lock.py}
+  release-check: {file: ./release/check.py}
   vault: {file: ./vault.py}
   plumbing: {file: ./plumbing.py}
   check: {file: ./check.py}

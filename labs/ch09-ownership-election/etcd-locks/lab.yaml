@@ -5,7 +5,7 @@ chapter: 9
 pattern: ownership election
 section: "Hands On: Implementing Locks in etcd"
 terms: [distributed lock, lock, mutual exclusion, lease, TTL, compare-and-swap, process pause, fencing token, singleton, etcd]
-summary: Three contenders compete for a distributed lock in etcd. You hand it over, kill its owner, and test whether it guarantees mutual exclusion. Then you protect the resource with fencing tokens.
+summary: Three contenders compete for a distributed lock in etcd. You hand it over, kill its owner, and test whether it guarantees mutual exclusion. Then you add fencing tokens, and make the release safe.
 
 services:
   program: {kind: install, role: init}
@@ -236,6 +236,8 @@ lesson:
       window: 1s
       mark: vault
       text: The old owner wakes up and tries again, but the vault has seen a newer token, and refuses it.
+  - exercise: release-it
+    view: owners
   - exercise: need-an-election
     answered_by: none
   - show: A singleton instead
@@ -264,7 +266,7 @@ exercises:
       One of the three contenders owns the lock. Have it handed over to `contender-3`. The previous owner must release the lock itself, and all
       three must be running afterwards. If `contender-3` is the owner already, hand the lock to another one first.
 
-      The contenders watch the key `locks/vault/next`. If it names one of them, the owner releases the lock, and the others let that one
+      The contenders keep reading the key `locks/vault/next`. If it names one of them, the owner releases the lock, and the others let that one
       go first. `ddsctl lab exec admin etcdctl --help` lists what you can do with keys.
     do:
       all: true
@@ -284,7 +286,7 @@ exercises:
         - text: the lock was not taken away from the last owner while it still used the vault
           command:
             node: vault
-            run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/owners"]
+            run: [sh, -c, "/ddsctl node fetch http://127.0.0.1:8080/owners | python3 -m json.tool"]
             match: '"stale": 0,[^{}]*\},\s*\{[^{}]*contender-3[^{}]*\}\s*\]'
           within: 1s
         - text: contender-3 got the lock because it was named as the next owner, and not because it was the fastest
@@ -426,8 +428,10 @@ exercises:
       checks:
         - text: the vault writes for the current owner, and refuses earlier ones
           command: {node: vault, run: [python3, /app/check.py, in-turn], timeout: 30s}
+          simulated: true
         - text: that also holds for concurrent requests
           command: {node: vault, run: [python3, /app/check.py, at-once], timeout: 60s}
+          simulated: true
         - text: the vault accepted only one owner at a time
           steps:
             - *own
@@ -457,6 +461,49 @@ exercises:
               newest = token
               write(owner, token)
           ```
+        cost: 1
+
+  - id: release-it
+    title: Release only your own lock
+    points: 2
+    needs: [two-owners]
+    text: |
+      An owner that hands over the lock calls `release` in `lock.py`. It can be paused there too, at any line, until its lease has expired
+      and the lock has a new owner.
+
+      Make a copy of the lab (`ddsctl lab init etcd-locks ./my-etcd-locks`), and change `release` so that it frees the owner's own lock at
+      once, but never a later owner's. A later owner can have the same name, as a replacement of a hanging process does. Then apply the
+      change (`ddsctl lab apply ./my-etcd-locks`).
+    edit:
+      files: [lock.py]
+      all: true
+      checks:
+        - text: the owner keeps its lock, and frees it at once when it hands it over
+          command: {node: contender-1, run: [python3, /app/release/check.py, frees], timeout: 30s}
+          simulated: true
+        - text: a late release leaves the next owner's lock alone
+          command: {node: contender-1, run: [python3, /app/release/check.py, spares], timeout: 30s}
+          simulated: true
+        - text: both also hold with the real etcd
+          command: {node: contender-1, run: [env, "ETCD=etcd:2379", python3, /app/release/check.py, both], timeout: 30s}
+        - text: the running contenders hand over the lock without waiting for the TTL
+          figure: time without an owner
+          unit: ms
+          steps:
+            - *own
+            - *reset
+            - *used
+            - run: {node: vault, run: [/ddsctl, node, contender, take, contender-2], timeout: 40s}
+          command:
+            node: vault
+            run: [/ddsctl, node, fetch, --until, "(?m)^vault_gap_ms [1-9]", --timeout, 10s, "http://127.0.0.1:8080/metrics"]
+            timeout: 15s
+            match: '(?m)^vault_gap_ms (\S+)$'
+            number: {max: 1800}
+    hints:
+      - text: Reading the key before you delete it is another check followed by an act. Who can check and delete in one atomic step?
+      - text: The name does not identify one particular lock. Which two numbers do?
+      - text: Use `etcd.txn(when=[Compare(LOCK, created=token)], then=[Delete(LOCK)])`, or just `etcd.revoke(lease)`.
         cost: 1
 
   - id: need-an-election
