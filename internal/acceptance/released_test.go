@@ -150,6 +150,26 @@ var removedRoles = []string{
 	"node cache-aside",
 }
 
+// removedFlags lists the released flags of roles that were removed when the last lab stopped using them.
+var removedFlags = map[string][]string{
+	"node config-manager": {"--initial", "--pid", "--process", "--signal"},
+	"node contender":      {"--every", "--give-up", "--listen", "--name", "--renew", "--resource", "--ttl"},
+}
+
+func TestARemovedFlagIsGoneAndHasAnUpgradeStep(t *testing.T) {
+	root := newRoot()
+	changelog := string(contents(t, repository+"CHANGELOG.md"))
+	for name, flags := range removedFlags {
+		require.True(t, strings.HasPrefix(name, "node "), "only a role may lose a flag, and `ddsctl %s` is none", name)
+		cmd, err := resolveIn(root, call{args: strings.Fields(name)})
+		require.NoError(t, err)
+		for _, flag := range flags {
+			require.Nil(t, cmd.Flag(strings.TrimPrefix(flag, "--")), "`ddsctl %s` still has %s", name, flag)
+		}
+		require.True(t, strings.Contains(changelog, name+"`"), "CHANGELOG.md needs a step for `ddsctl %s`", name)
+	}
+}
+
 func TestARemovedRoleIsGoneAndHasAnUpgradeStep(t *testing.T) {
 	root := newRoot()
 	changelog := string(contents(t, repository+"CHANGELOG.md"))
@@ -179,7 +199,7 @@ func TestEveryReleasedCommandHasItsFlags(t *testing.T) {
 				continue
 			}
 			for _, flag := range flags {
-				if cmd.Flag(strings.TrimPrefix(flag, "--")) == nil {
+				if cmd.Flag(strings.TrimPrefix(flag, "--")) == nil && !slices.Contains(removedFlags[name], flag) {
 					t.Errorf("`ddsctl %s` lost its released flag %s: keep it, hidden and deprecated", name, flag)
 				}
 			}

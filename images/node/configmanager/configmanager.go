@@ -1,9 +1,6 @@
 // Package configmanager copies the value of an etcd key to a file next to an application, and notifies the application.
 // As a sidecar, it gives an application that only reads files a configuration that is managed in one place.
 //
-//	m := configmanager.New(client, configmanager.Options{Key: "app/config", File: "/data/app.conf", Tell: configmanager.Signal(1, syscall.SIGHUP)})
-//	err := m.Run(ctx)
-//
 // README.md describes its interface.
 package configmanager
 
@@ -36,8 +33,6 @@ type Options struct {
 	// Key is the etcd key whose value is written to File. If the key is deleted, the file stays as it is: the last
 	// configuration is better than none.
 	Key, File string
-	// Missing is called if the key does not exist when the Manager starts; it may be nil. See Create.
-	Missing func(ctx context.Context) error
 	// Tell notifies the application; it may be nil.
 	Tell Teller
 	// Again is the pause before a failed request to etcd or a failed notification is retried; 0 means half a second.
@@ -55,7 +50,6 @@ type Manager struct {
 	store   Store
 	options Options
 	carried int64 // the revision of the file's content
-	begun   bool  // the key has been read at least once
 }
 
 // requestTimeout limits a single request to etcd.
@@ -135,25 +129,10 @@ func (m *Manager) read(ctx context.Context) (revision int64, err error) {
 	if err != nil {
 		return 0, fmt.Errorf("get %s: %w", m.options.Key, err)
 	}
-	switch {
-	case len(got.Kvs) > 0:
+	if len(got.Kvs) > 0 {
 		err = m.carry(ctx, got.Kvs[0].Value, got.Kvs[0].ModRevision)
-	case !m.begun && m.options.Missing != nil:
-		err = m.options.Missing(ctx) // the watch starts at this revision, so it also sees the new key
 	}
-	m.begun = m.begun || err == nil
 	return got.Header.Revision, err
-}
-
-// Create creates the key if it does not exist. A value that another client has written in the meantime is kept.
-func Create(store clientv3.KV, key, value string) func(ctx context.Context) error {
-	return func(ctx context.Context) error {
-		_, err := store.Txn(ctx).If(clientv3.Compare(clientv3.CreateRevision(key), "=", 0)).Then(clientv3.OpPut(key, value)).Commit()
-		if err != nil {
-			return fmt.Errorf("create %s: %w", key, err)
-		}
-		return nil
-	}
 }
 
 func (m *Manager) change(ctx context.Context, events []*clientv3.Event) error {

@@ -1,5 +1,5 @@
 # A service that reads its configuration from a file, etcd as the central configuration store, and the sidecar between them. Start
-# it with `ddsctl lab up config-sidecar`, or with `docker compose up` once the image is built.
+# it with `ddsctl lab up config-sidecar`, or with `docker compose up` once the images are built.
 name: config-sidecar
 
 x-node: &node
@@ -33,13 +33,21 @@ services:
 
   config-manager:
     <<: *node
-    command: [node, config-manager, --endpoints, "http://etcd:2379", --key, app/config, --initial, "color: blue", --file, /data/app.conf, --signal, HUP, --process, node web]
+    image: ddsctl/python
+    command: [python3, /app/sidecar.py, --key, app/config, --initial, "color: blue", --file, /data/app.conf, --signal, HUP, --process, node web]
     # Shares the application's processes, so that it can signal the web server, and the volume with the configuration file.
     pid: service:app
     volumes: [config:/data]
+    configs:
+      - {source: sidecar, target: /app/sidecar.py}
+      - {source: plumbing, target: /app/plumbing.py}
     depends_on:
       app: {condition: service_started}
       etcd: {condition: service_healthy}
+
+configs:
+  sidecar: {file: ./sidecar.py}
+  plumbing: {file: ./plumbing.py}
 
 volumes:
   etcd: {}

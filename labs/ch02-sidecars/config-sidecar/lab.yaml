@@ -26,6 +26,9 @@ links:
   - {from: config-manager, to: etcd, port: 2379, label: configuration changes, pull: true}
   - {from: client, to: etcd, port: 2379, label: configuration of other services}
 
+routes:
+  - {to: etcd, operation: POST /v3/watch, waits: true}
+
 workloads:
   - name: visitors
     target: http://app:8080/config
@@ -203,6 +206,15 @@ lesson:
       when: ["state{node=app, state=down} == 1", "state{node=config-manager, state=ready|running} == 1"]
       window: 1s
       text: The application is killed again, and this time its sidecar keeps running.
+  - show: Change the sidecar
+    view: colors
+    needs: *blue
+    claims:
+      - {text: the application serves the misspelled color, prints: "color: bleu"}
+    quantity: a typo in the configuration
+    readings:
+      - {label: visitors get, match: "color: bleu"}
+    conclusion: The sidecar delivers a mistake as fast as any other change, unless it validates the value first.
 
 answers: answers.yaml
 exercises:
