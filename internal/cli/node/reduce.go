@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/images/node/workqueue/worker"
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/lib/itemlog"
 )
 
 func newReduceCommand(con *console.Console) *cobra.Command {
@@ -44,6 +45,7 @@ func newReduceWorkerCommand(con *console.Console) *cobra.Command {
 	var program job.Program
 	cmd := service("worker -- COMMAND...", "Run steps with a command, followed by map or merge and the names of the files", func(args []string) (server, error) {
 		o.Name, o.Log = hostName(o.Name, "worker"), logger(con)
+		o.Items = itemlog.New(con.Stdout)
 		program.Command, program.Environment = args, os.Environ()
 		steps.Program = program
 		o.Do = steps

@@ -21,6 +21,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
+	"github.com/ddsctl/ddsctl/lib/itemlog"
 	"github.com/ddsctl/ddsctl/lib/yamlerror"
 )
 
@@ -45,7 +46,7 @@ func newWorkSourceCommand() *cobra.Command {
 func newWorkManagerCommand(con *console.Console) *cobra.Command {
 	o := dispatch.Options{Journal: "/data/queue.db", Lease: 6 * time.Second, Attempts: 3, Wait: 500 * time.Millisecond}
 	cmd := service("manager", "Assign items to workers, and record the results", func([]string) (server, error) {
-		o.Log = logger(con)
+		o.Log, o.Items = logger(con), itemlog.New(con.Stdout)
 		return dispatch.New(o)
 	})
 	flags := cmd.Flags()
@@ -66,6 +67,7 @@ func newWorkWorkerCommand(con *console.Console) *cobra.Command {
 	var program job.Program
 	cmd := service("worker [-- COMMAND...]", "Process items, with a command or with other containers that each do one part", func(args []string) (server, error) {
 		o.Name, o.Log = hostName(o.Name, "worker"), logger(con)
+		o.Items = itemlog.New(con.Stdout)
 		program.Environment = os.Environ()
 		var err error
 		if o.Do, err = doer("a worker", args, stages, program); err != nil {

@@ -103,6 +103,18 @@ variants:
     about: the worker always has twelve slots
     files: {scaler.py: scaler_ample.py}
 
+items:
+  title: orders
+  from: [queue, worker]
+  note: beyond ten per second, only named and failing items are listed
+  send:
+    - label: an ordinary order
+      node: source
+      run: [/ddsctl, node, fetch, --method, POST, --body, camera-0, "http://127.0.0.1:8080/api/v1/items?name={name}"]
+    - label: an order for a missing camera
+      node: source
+      run: [/ddsctl, node, fetch, --method, POST, --body, camera-missing, "http://127.0.0.1:8080/api/v1/items?name={name}"]
+
 outcome:
   figures:
     - name: waiting orders

@@ -17,6 +17,9 @@ import (
 // MaxDataSize is the maximum size of an item's data and of a result, in bytes.
 const MaxDataSize = 64 << 10
 
+// GeneratedPrefix starts the name that the source generates for an item that has none.
+const GeneratedPrefix = "item-"
+
 // Task is an item that is leased to a worker.
 type Task struct {
 	// Token identifies this attempt. A worker needs it to report the result.

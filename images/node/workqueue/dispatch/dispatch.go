@@ -20,6 +20,7 @@ import (
 	"github.com/ddsctl/ddsctl/images/node/workqueue/api"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/flow"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/queue"
+	"github.com/ddsctl/ddsctl/lib/itemlog"
 )
 
 // Options configures a Manager.
@@ -41,6 +42,7 @@ type Options struct {
 	// Forget removes items, finished or not, that the source no longer lists.
 	Forget bool
 	Log    *slog.Logger // nil discards the log
+	Items  *itemlog.Log // receives the events of each item; nil discards them
 }
 
 // Manager runs a queue.
@@ -49,6 +51,7 @@ type Manager struct {
 	queue   *queue.Queue
 	flow    *flow.Flow
 	metrics *metrics
+	history *history
 	client  *http.Client
 
 	mu    sync.Mutex
@@ -80,6 +83,7 @@ func New(o Options) (*Manager, error) {
 	}
 	m := &Manager{options: o, flow: flow.New(o.Window, time.Now()), slots: map[string]offer{}, client: &http.Client{Timeout: 5 * time.Second}}
 	m.metrics = newMetrics(m)
+	m.history = newHistory(o.Items, o.Lease)
 	var err error
 	m.queue, err = queue.Open(queue.Options{Path: o.Journal, Lease: o.Lease, Attempts: o.Attempts, Wait: o.Wait, Changed: m.changed})
 	return m, err
@@ -140,11 +144,13 @@ func (m *Manager) get(ctx context.Context, path string, most int64) ([]byte, err
 
 // look ends expired leases, and removes workers that are gone.
 func (m *Manager) look(context.Context) {
-	if n, err := m.queue.Expire(); err != nil {
+	if expired, err := m.queue.Expire(); err != nil {
 		m.options.Log.Error("leases", "error", err)
-	} else if n > 0 {
-		m.metrics.expired.Add(int64(n))
-		m.options.Log.Warn("leases expired", "items", n)
+	} else if len(expired) > 0 {
+		m.metrics.expired.Add(int64(len(expired)))
+		for _, i := range expired {
+			m.history.leaseExpired(i)
+		}
 		m.level()
 	}
 	m.offered("", 0)
@@ -187,8 +193,10 @@ func (m *Manager) capacity() (slots, workers int) {
 	return slots, len(m.slots)
 }
 
-// changed counts a change of an item. The queue calls it; changed must not call the queue.
+// changed logs and counts a change of an item. The queue calls it; changed must not call the queue.
 func (m *Manager) changed(before, after queue.Item) {
+	m.history.changed(before, after)
+
 	now := time.Now()
 	switch {
 	case before.Name == "":

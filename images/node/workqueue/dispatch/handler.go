@@ -117,6 +117,7 @@ func (m *Manager) serveRenew(w http.ResponseWriter, r *http.Request) {
 		m.refuse(w, err)
 		return
 	}
+	m.history.renewed(r.PathValue("token"))
 	if worker := r.URL.Query().Get("worker"); worker != "" {
 		m.offered(worker, 0)
 	}
@@ -139,6 +140,9 @@ func (m *Manager) serveDone(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	recorded, err := m.queue.Done(r.PathValue("token"), result)
+	if errors.Is(err, queue.ErrStale) {
+		m.history.rejected(r.PathValue("token"))
+	}
 	if err != nil {
 		m.refuse(w, err)
 		return
@@ -161,9 +165,7 @@ func (m *Manager) serveFail(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	m.level()
-	if i.State == queue.Dead {
-		m.options.Log.Warn("set aside", "item", i.Name, "attempts", i.Attempts, "error", reason)
-	}
+	m.history.failed(i)
 	api.Say(w, http.StatusOK, map[string]any{"state": i.State, "attempts": i.Attempts})
 }
 

@@ -354,8 +354,8 @@ func (q *Queue) Release(token string) error {
 	return q.write(i)
 }
 
-// Expire ends the expired leases, whose attempts count as failed, and returns how many there were.
-func (q *Queue) Expire() (int, error) {
+// Expire ends the expired leases, whose attempts count as failed, and returns the new states of their items.
+func (q *Queue) Expire() ([]Item, error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	now := q.options.Now()
@@ -370,10 +370,10 @@ func (q *Queue) Expire() (int, error) {
 		}
 	}
 	if len(late) == 0 {
-		return 0, nil
+		return nil, nil
 	}
 	slices.SortFunc(late, bySequence)
-	return len(late), q.write(late...)
+	return late, q.write(late...)
 }
 
 // Revive returns all items that were set aside to the queue, with the full number of attempts, and returns how many

@@ -81,7 +81,7 @@ func (s *Source) Add(name string, data []byte) (string, error) {
 	}
 	for given := name; ; {
 		if given == "" {
-			name = fmt.Sprintf("item-%06d", s.next)
+			name = fmt.Sprintf("%s%06d", api.GeneratedPrefix, s.next)
 		}
 		_, err := os.Lstat(filepath.Join(s.folder, name))
 		switch {

@@ -22,6 +22,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/images/node/workqueue/api"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/job"
+	"github.com/ddsctl/ddsctl/lib/itemlog"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
 
@@ -42,6 +43,7 @@ type Options struct {
 	// gets the item.
 	Silent bool
 	Log    *slog.Logger // nil discards the log
+	Items  *itemlog.Log // receives the events that the manager cannot see; nil discards them
 }
 
 // Worker processes items.
@@ -214,6 +216,7 @@ func (w *Worker) attempt(ctx context.Context, task api.Task) {
 	switch {
 	case lost:
 		outcome = "lost" // another worker has the item, so the result is not needed
+		w.options.Items.Note(task.Item, "abandoned", w.options.Name+" has lost the lease, and stops its job")
 	case ctx.Err() != nil && err != nil:
 		outcome, err = "given_back", w.queue.say(context.WithoutCancel(ctx), task, "release", "", time.Second)
 	case err != nil:
