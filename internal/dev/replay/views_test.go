@@ -99,6 +99,28 @@ func TestLanesAgreeWithTheVaultsLogOfOwners(t *testing.T) {
 	}
 }
 
+// The lanes come from metrics; the queue's log tells which workers ran the same long job, without a lease in the end.
+func TestAWorkerThatDoesDuplicateWorkIsNeverIdleInTheLanes(t *testing.T) {
+	const (
+		step = "A job outlasts its lease"
+		// The job takes 10 s. The margins cover the interval between two Snapshots.
+		from, to = 2 * time.Second, 9 * time.Second
+	)
+	p := lessonOf(t, "video-thumbnailer")
+	log, _ := p.output(t, step, "lab logs")
+	_, ordered := p.output(t, step, "film-long")
+	first := regexp.MustCompile(`leased: to (worker-\d) .*attempt 1`).FindStringSubmatch(log)
+	require.NotNil(t, first, log)
+	require.Contains(t, log, "late: the result of "+first[1])
+
+	var lane string
+	for age := from; age <= to; age += time.Second {
+		lane = regexp.MustCompile(`│ ` + first[1] + ` .*`).FindString(p.screen(t, ordered.Add(age)))
+		assert.Regexp(t, `(working|held over 3 s|busy, no lease) *│`, lane, "after %s", age)
+	}
+	assert.Regexp(t, `busy, no lease *│`, lane)
+}
+
 // The audit reads the queue's items one by one; the view reads its metrics.
 func TestLevelsAgreeWithTheQueuesOwnCounts(t *testing.T) {
 	p := lessonOf(t, "video-thumbnailer")

@@ -1,7 +1,7 @@
 # One container does the work of both stages, under both names.
 services:
   worker:
-    command: [node, workqueue, worker, --slots, "2", --stage, "http://tag:8080"]
+    command: [python3, /app/chain.py, tag]
   detect: {scale: 0}
   tag:
     entrypoint: [/program/ddsctl, node, workqueue, stage, --slots, "2", --, sh, /etc/lab/combined.sh]

@@ -57,8 +57,14 @@ services:
   # To the queue, a worker like any other. It calls the stages one after another.
   worker:
     <<: *hardened
-    image: ddsctl/node
-    command: [node, workqueue, worker, --slots, "2", --stage, "http://detect:8080", --stage, "http://tag:8080"]
+    image: ddsctl/python
+    init: true
+    command: [python3, /app/chain.py, detect, tag]
+    stop_signal: SIGTERM
+    configs: [{source: chain, target: /app/chain.py}]
+    volumes: ["program:/program:ro"]
+    depends_on:
+      program: {condition: service_completed_successfully}
     # The name of a stopped container does not resolve. With ndots:1 the engine's DNS reports that at once instead of asking the host's name
     # servers.
     dns_opt: ["ndots:1"]
@@ -85,6 +91,7 @@ services:
 
 configs:
   films: {file: ./films.sh}
+  chain: {file: ./chain.py}
   detect: {file: ./detect.sh}
   tag: {file: ./tag.sh}
 

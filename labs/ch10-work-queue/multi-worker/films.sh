@@ -1,4 +1,5 @@
 # Four films of six seconds: one with a black second in the middle, one with a cut, one that starts black, and one without any of these.
+# Two more are never part of the traffic: film-corrupt is incomplete, and film-long lasts an hour.
 set -eu
 mkdir -p /work/films /work/tagged
 S=size=320x180:rate=10
@@ -9,3 +10,6 @@ film film-0 "testsrc2=$S:duration=3,format=yuv420p[a];color=black:$S:duration=1,
 film film-1 "testsrc2=$S:duration=4,format=yuv420p[a];rgbtestsrc=$S:duration=2,format=yuv420p[b];[a][b]concat=n=2"
 film film-2 "color=black:$S:duration=2,format=yuv420p[a];smptebars=$S:duration=4,format=yuv420p[b];[a][b]concat=n=2"
 film film-3 "testsrc2=$S:duration=6,format=yuv420p"
+head -c 20000 /work/films/film-0.mp4 > /work/films/film-corrupt.mp4
+film still color=gray:size=320x180:rate=10:duration=24
+ffmpeg -hide_banner -nostdin -loglevel error -stream_loop 149 -i /work/films/still.mp4 -c copy -y /work/films/film-long.mp4

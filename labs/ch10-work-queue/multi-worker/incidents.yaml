@@ -41,7 +41,6 @@ cases:
   - seed: 88
     level: hard
     edits:
-      - {file: compose.yaml, old: "workqueue, worker,", new: "workqueue, worker, --timeout, 1h,"}
       - {file: compose.yaml, old: "--, sh, /etc/lab/detect.sh", new: "--timeout, 1h, --, sh, /etc/lab/detect.sh"}
       - file: detect.sh
         old: ffmpeg -hide_banner

@@ -174,6 +174,21 @@ variants:
     about: one container runs both scripts, one after the other
     compose: compose.combined.yaml
 
+items:
+  title: videos
+  from: [queue, worker]
+  note: beyond ten per second, only named and failing items are listed
+  send:
+    - label: an ordinary video
+      node: source
+      run: [/ddsctl, node, fetch, --method, POST, --body, film-0, "http://127.0.0.1:8080/api/v1/items?name={name}"]
+    - label: a corrupt video
+      node: source
+      run: [/ddsctl, node, fetch, --method, POST, --body, film-corrupt, "http://127.0.0.1:8080/api/v1/items?name={name}"]
+    - label: a long video
+      node: source
+      run: [/ddsctl, node, fetch, --method, POST, --body, film-long, "http://127.0.0.1:8080/api/v1/items?name={name}"]
+
 outcome:
   figures:
     - name: waiting videos
@@ -245,6 +260,18 @@ lesson:
   - exercise: remember
     experiment: dead-stage
     conclusion: Items are retried while the second stage is dead. With a checkpoint, they are not analysed again, and are finished sooner.
+  - show: Change the chain
+    view: work
+    needs:
+      - traffic: {workload: orders, rate: 2}
+    quantity: work with TRIES = 1
+    readings:
+      - {label: runs of detect, match: 'stage_jobs_total\{outcome="done"\} (\d+)'}
+      - {label: of those repeated, match: 'stage_redone_total (\d+)'}
+    conclusion: Every failure of tag repeats detect. Raise TRIES in chain.py, and the worker retries only the stage that has failed.
+    conclusion_if: [of those repeated > 0]
+    claims:
+      - {text: detect has repeated analyses, prints: 'stage_redone_total [1-9]'}
 
 answers: answers.yaml
 exercises:

@@ -96,3 +96,44 @@ hopeless:
 
     But be careful: if the script reports a failure as permanent when it was transient, accepted work is dropped. When in doubt, retry a few
     times.
+
+hung-job:
+  solution:
+    about: The worker renews the lease only while the job makes progress, and stops the job if it hangs or the lease is lost.
+    edits:
+      - &import {file: worker.py, old: from jobs import, new: "import time\n\nfrom jobs import"}
+      - &watch
+        file: worker.py
+        old: "    while not job.wait(task.lease / 3):\n"
+        new: |2
+              progress, changed = job.progress(), time.monotonic()
+              while not job.wait(task.lease / 3):
+                  if (latest := job.progress()) > progress:
+                      progress, changed = latest, time.monotonic()
+                  elif time.monotonic() - changed > 5:
+                      job.stop()
+                      task.fail("the job hangs")
+                      return
+      - &lost
+        file: worker.py
+        old: "            task.renew()\n"
+        new: |2
+                      if not task.renew():
+                          job.stop()
+                          return
+  wrong:
+    - about: every job gets a timeout of 8 s
+      edits: [*import, *watch, *lost, {file: worker.py, old: "changed = latest, time.monotonic()", new: "changed = latest, changed"}, {file: worker.py, old: "elif time.monotonic() - changed > 5", new: "if time.monotonic() - changed > 7"}]
+      fails: a healthy job keeps
+    - about: the job that hangs is reported, but keeps running
+      edits: [*import, *watch, *lost, {file: worker.py, old: "job.stop()\n            task.fail", new: task.fail}]
+      fails: a job that hangs
+    - about: a lost lease is ignored
+      edits: [*import, *watch]
+      fails: when its lease is lost
+  explanation: |
+    A heartbeat that only a timer drives hides a hung job from the queue. Now it proves progress: a healthy job may take much longer
+    than a lease, and one that hangs is retried after a few seconds. A fixed timeout cannot do both.
+
+    A rejected renewal is the only way for the worker to learn that another one has its item. Stopping then saves duplicate work. But the
+    two jobs can still overlap until the next heartbeat, so the work must remain idempotent.

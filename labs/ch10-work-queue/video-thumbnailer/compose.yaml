@@ -11,7 +11,7 @@ x-hardened: &hardened
   mem_limit: 96m
 
 services:
-  # Copies the worker's program into a volume and exits. The ffmpeg image does not contain ddsctl.
+  # Copies ddsctl into a volume for the audit, and exits. The ffmpeg image does not contain it.
   program:
     <<: *hardened
     image: ddsctl/node
@@ -50,9 +50,13 @@ services:
     <<: *hardened
     image: ddsctl/ffmpeg
     init: true
-    entrypoint: [/program/ddsctl, node, workqueue, worker, --, sh, /etc/lab/thumbnail.sh]
+    entrypoint: [python3, /app/worker.py]
     command: []
-    configs: [{source: thumbnail, target: /etc/lab/thumbnail.sh}]
+    environment: {JOB_TIMEOUT: "60"} # seconds
+    configs:
+      - {source: worker, target: /app/worker.py}
+      - {source: check, target: /app/check.py}
+      - {source: thumbnail, target: /etc/lab/thumbnail.sh}
     volumes: ["program:/program:ro", "work:/work"]
     tmpfs: [/tmp]
     depends_on:
@@ -63,6 +67,8 @@ services:
 
 configs:
   films: {file: ./films.sh}
+  worker: {file: ./worker.py}
+  check: {file: ./check.py}
   thumbnail: {file: ./thumbnail.sh}
 
 volumes:

@@ -28,7 +28,7 @@ cases:
       node: worker
       text: Do not let a hanging ffmpeg block a worker
       edits:
-        - {file: compose.yaml, old: "workqueue, worker, --,", new: "workqueue, worker, --timeout, 300ms, --,"}
+        - {file: compose.yaml, old: 'JOB_TIMEOUT: "60"', new: 'JOB_TIMEOUT: "0.3"'}
     goals:
       - {expect: "increase(stat:workqueue_done{node=queue}) >= 1", alert: no thumbnails are finished}
     cause: >-

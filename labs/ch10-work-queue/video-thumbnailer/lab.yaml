@@ -3,7 +3,7 @@ title: A work queue for video thumbnails
 chapter: 10
 pattern: work queue
 section: "Hands On: Implementing a Video Thumbnailer"
-terms: [work queue, lease, visibility timeout, at-least-once delivery, poison message, dead-letter queue, idempotence]
+terms: [work queue, lease, heartbeat, visibility timeout, at-least-once delivery, poison message, dead-letter queue, idempotence]
 summary: A work queue hands out thumbnail jobs to three ffmpeg workers. A worker crashes mid-job, one video is corrupt, and the queue itself dies. In the end, every order is still accounted for.
 
 services:
@@ -139,9 +139,12 @@ try:
     run: ddsctl traffic set orders --rate 4
     about: four orders per second instead of one
     undo: ddsctl traffic set orders --rate 1
-  - label: add three workers
-    run: ddsctl lab scale worker=6
-    about: any worker can take any item
+  - label: order a long video
+    run: curl -s --data film-long http://127.0.0.1:21010/api/v1/items.txt
+    about: its job takes 10 s, and a lease lasts 6 s
+  - {label: no heartbeat, variant: silent}
+  - run: ddsctl lab scale worker=6
+    about: add three workers, because any worker can take any item
     undo: ddsctl lab scale worker=3
 
 variants:
@@ -151,6 +154,27 @@ variants:
   once:
     about: the queue hands out each item only once
     compose: compose.once.yaml
+  silent:
+    about: the workers do not renew their leases
+    files: {worker.py: worker_silent.py}
+
+items:
+  title: videos
+  from: [queue, worker]
+  note: beyond ten per second, only named and failing items are listed
+  send:
+    - label: an ordinary video
+      node: source
+      run: [/ddsctl, node, fetch, --method, POST, --body, film-3, "http://127.0.0.1:8080/api/v1/items?name={name}"]
+    - label: a corrupt video
+      node: source
+      run: [/ddsctl, node, fetch, --method, POST, --body, film-7, "http://127.0.0.1:8080/api/v1/items?name={name}"]
+    - label: a long video (10 s)
+      node: source
+      run: [/ddsctl, node, fetch, --method, POST, --body, film-long, "http://127.0.0.1:8080/api/v1/items?name={name}"]
+    - label: a video whose job hangs
+      node: source
+      run: [/ddsctl, node, fetch, --method, POST, --body, film-stuck, "http://127.0.0.1:8080/api/v1/items?name={name}"]
 
 outcome:
   figures:
@@ -215,7 +239,7 @@ lesson:
   - show: Be a worker that dies
     experiment: crashed-worker
     conclusion: The item waited six seconds, until the lease of the dead worker had expired. Only then did another worker start it.
-    code: Leasing an item
+    code: Keeping the lease
     view: leases
     needs: *quiet
     claims:
@@ -234,7 +258,7 @@ lesson:
     quantity: failed attempts
     baseline: broken videos
     given: 12.5
-    code: Retry or dead-letter
+    code: Acknowledging an item
     view: items
     moment:
       when: ["stat:workqueue_dead > 0", "stat:workqueue_wasted_attempts > 2"]
@@ -244,7 +268,6 @@ lesson:
     experiment: poison
     conclusion: Each corrupt video now fails only once, so its owner learns sooner that it needs repair.
   - exercise: late-worker
-    code: Acknowledging an item
     view: leases
   - show: Kill the manager
     nodes: [source, queue]
@@ -252,6 +275,29 @@ lesson:
       - {text: the source accepted the order without the manager, prints: '(?m)^item +item-\d+'}
       - {text: no order is lost, prints: '(?m)^lost +0\s'}
       - {text: no item is invented or counted twice, prints: '(?m)^invented +0\s+twice +0\s'}
+  - show: A job outlasts its lease
+    variant: silent
+    view: leases
+    needs: *quiet
+    claims:
+      - {text: a result came too late, prints: 'late: the result of worker-\d is rejected'}
+      - {text: a second worker did the same work, prints: 'finished twice'}
+      - {text: the intact video was dead-lettered, prints: 'dead-lettered: after attempt 3'}
+    moment:
+      when: ["stat:worker_busy > 1.5", "stat:workqueue_in_flight == 1"]
+      window: 1s
+      text: Two workers run the same job. The first one has lost its lease, and does not know it.
+  - show: The heartbeat keeps the lease
+    needs: *quiet
+    quantity: a job of 10 s with a heartbeat
+    readings:
+      - {label: renewed, match: 'renewed: (by worker-\d)'}
+      - {label: finished, match: 'finished: (by worker-\d after [\d.]+ s)'}
+    conclusion: The lease only limits how long a worker may be silent, not how long its job may take.
+    claims:
+      - {text: the first attempt finished the long video, prints: 'attempt 1\s+item \S+ renewed: .*\s+item \S+ finished: '}
+  - exercise: hung-job
+    view: leases
 
 answers: answers.yaml
 exercises:
@@ -448,4 +494,57 @@ exercises:
     hints:
       - text: "`ffmpeg -i FILE -frames:v 1 -f null -` fails if no frame can be decoded; `ffprobe` checks only the header. `[ -f FILE ]` tests whether the file exists."
       - text: "`if [ -f \"/work/films/$film.mp4\" ] && ! ffmpeg -nostdin -v error -i \"/work/films/$film.mp4\" -frames:v 1 -f null -; then exit 65; fi`"
+        cost: 1
+
+  - id: hung-job
+    title: A heartbeat that proves progress
+    points: 3
+    needs: [dead-worker]
+    text: |
+      A heartbeat only proves that the worker is alive. If its job hangs, the worker keeps renewing the lease, and no other worker gets the item.
+
+      Make a copy of the lab (`ddsctl lab init video-thumbnailer ./my-video-thumbnailer`) and change `worker.py`:
+
+      - A job keeps its lease as long as `job.progress()` rises, even if it pauses for up to 5 s, or the queue does not respond for a while.
+      - If a job hangs, stop it and report a failed attempt, at most 10 s after its last progress. The item must be retried.
+      - If the lease is lost, stop the job at once, and take the next item.
+
+      Apply your change with `ddsctl lab apply ./my-video-thumbnailer`.
+    edit:
+      files: [worker.py]
+      all: true
+      checks:
+        - text: a healthy job keeps its lease, and its result is reported
+          simulated: true
+          command: {node: worker-1, run: [python3, /app/check.py, keeps], timeout: 30s}
+        - text: a job that hangs is stopped within 10 s, and its item is retried
+          simulated: true
+          command: {node: worker-1, run: [python3, /app/check.py, hangs], timeout: 30s}
+        - text: a job is stopped when its lease is lost
+          simulated: true
+          command: {node: worker-1, run: [python3, /app/check.py, loses], timeout: 30s}
+        - text: the real workers finish a long video, and give up one that hangs
+          steps: [*pause, run: *settled]
+          command:
+            node: worker-1
+            run:
+              - sh
+              - -ec
+              # Without its pipe, the remaining attempts at the video that hangs fail at once.
+              - |
+                fetch() { /program/ddsctl node fetch "$@" > /dev/null 2>&1; }
+                name=check-$(date +%s%N)
+                trap 'rm -f /work/films/$name.mp4' EXIT
+                mkfifo /work/films/$name.mp4
+                fetch --method POST --body "$name" "http://source:8080/api/v1/items?name=$name-stuck"
+                fetch --method POST --body film-long "http://source:8080/api/v1/items?name=$name-long"
+                fetch --timeout 25s --until '"error":' "http://queue:8080/items?name=$name-stuck" ||
+                  { echo a worker still holds the video that hangs after 25 s; exit 1; }
+                rm /work/films/$name.mp4
+                fetch --timeout 25s --until '"state":"done","attempts":1,' "http://queue:8080/items?name=$name-long" ||
+                  { echo the first attempt did not finish the long video; exit 1; }
+            timeout: 1m
+    hints:
+      - text: Remember the last value of `job.progress()`, and the time at which it changed. Look at what `task.renew()` returns, too.
+      - text: "In the heartbeat's loop: if `time.monotonic()` is more than 5 s past the last change, call `job.stop()` and `task.fail(\"the job hangs\")`, and return. If `task.renew()` returns False, call `job.stop()`, and return."
         cost: 1

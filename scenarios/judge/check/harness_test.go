@@ -76,7 +76,8 @@ func TestEveryProgramIsFirstCheckedByAScriptThatCanBeRepeatedByHand(t *testing.T
 			}
 			isScript := func(config types.ServiceConfigObjConfig) bool { return config.Target == script }
 			require.True(t, slices.ContainsFunc(node.Configs, isScript), "%s lacks the script", node.Name)
-			require.Contains(t, []string{"ddsctl/python", "ddsctl/python-kafka"}, node.Image, "it needs the harness")
+			withHarness := []string{"ddsctl/python", "ddsctl/python-kafka", "ddsctl/ffmpeg"}
+			require.Contains(t, withHarness, node.Image, "it needs the harness")
 		}
 	}
 }
