@@ -93,8 +93,10 @@ type Assembler struct {
 	addresses map[string][]netip.Addr // the last ones of each node
 	moved     map[string]bool         // the nodes whose addresses have changed
 	topics    topicNames
-	since     time.Time // when the wire helper started to count
-	counted   time.Time // when it last counted
+	holders   map[netip.Addr]string // the node that has each address, or had it last
+	members   map[string][]string   // the IDs in each consumer group, when it was last stable
+	since     time.Time             // when the wire helper started to count
+	counted   time.Time             // when it last counted
 	wasReady  map[string]bool
 	atLimit   map[string]bool   // by container ID: it was at its limit of tasks
 	roles     map[string]string // by container ID
@@ -113,7 +115,8 @@ func New(about About, window time.Duration) *Assembler {
 		stats: map[string]map[string]*counter{}, links: map[wire.Link]*link{}, wasReady: map[string]bool{}, roles: map[string]string{},
 		faults: map[string]telemetry.Fault{}, workloads: map[string]telemetry.Traffic{}, requests: map[wire.Link]*readLink{},
 		addresses: map[string][]netip.Addr{}, moved: map[string]bool{},
-		series: map[string]map[string]*counter{}, atLimit: map[string]bool{}}
+		series: map[string]map[string]*counter{}, atLimit: map[string]bool{},
+		holders: map[netip.Addr]string{}, members: map[string][]string{}}
 }
 
 // Next returns the Snapshot for inputs.
@@ -143,6 +146,7 @@ func (a *Assembler) Next(in Inputs) telemetry.Snapshot {
 	for _, c := range containers {
 		node := a.node(c, names[c.ID], in)
 		node.NetworkOf = names[c.NetworkOf]
+		a.learnAddresses(c, node.Name)
 		s.Events = append(s.Events, a.roleEvents(node, in.Time)...)
 		s.Events = append(s.Events, a.taskLimitEvents(node, in)...)
 		s.Nodes = append(s.Nodes, node)
@@ -154,7 +158,7 @@ func (a *Assembler) Next(in Inputs) telemetry.Snapshot {
 	slices.SortFunc(s.Nodes, func(x, y telemetry.Node) int { return cmp.Or(cmp.Compare(x.Name, y.Name), cmp.Compare(x.ID, y.ID)) })
 
 	a.learnTopics(in.Readings)
-	a.addLags(s.Nodes, in.Readings)
+	a.addLags(&s, in.Readings)
 	a.read(in.Requests, &s)
 	topology := helper.Topology(a.about.Project, in.State)
 	s.Links = append(s.Links, a.linksOf(topology, s.Nodes, in)...)

@@ -140,6 +140,8 @@ func TestOneBrokerHasTheLagOfEachPartition(t *testing.T) {
 	assert.Equal(t, []string{
 		"redis-1 partition_lag map[group:mail partition:0 topic:orders~] 30",
 		"redis-1 partition_lag map[group:mail partition:1 topic:orders~] 0",
+		"redis-1 partition_status map[committed:70 group:mail owner:unknown partition:0 topic:orders~] 30",
+		"redis-1 partition_status map[committed:51 group:mail owner:unknown partition:1 topic:orders~] 0",
 	}, lags(About{Series: true}))
 	assert.Empty(t, lags(About{}), "no view needs them")
 }

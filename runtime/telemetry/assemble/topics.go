@@ -19,6 +19,11 @@ const maxTopics = 10_000
 // topicNames contains the names of Kafka's topics by their IDs. The wire sees only the IDs in newer requests.
 type topicNames map[string]string
 
+// isPlainName reports whether a name from a broker is safe to display.
+func isPlainName(name string) bool {
+	return !strings.ContainsFunc(name, func(c rune) bool { return c <= ' ' || c > '~' })
+}
+
 // learnTopics remembers the names that the brokers report, so that they are also known while a broker is down.
 func (a *Assembler) learnTopics(readings map[string]Reading) {
 	if a.topics == nil || len(a.topics) > maxTopics {
@@ -26,7 +31,7 @@ func (a *Assembler) learnTopics(readings map[string]Reading) {
 	}
 	for _, r := range readings {
 		for id, name := range r.Topics {
-			if a.topics[id] != "" || strings.ContainsFunc(name, func(c rune) bool { return c <= ' ' || c > '~' }) {
+			if a.topics[id] != "" || !isPlainName(name) {
 				continue
 			}
 			a.topics[id] = name
@@ -38,7 +43,9 @@ func (a *Assembler) learnTopics(readings map[string]Reading) {
 }
 
 // addLags adds the figure lag:TOPIC to the brokers. Unlike the wire, they also know the lag of a subscriber that is down.
-func (a *Assembler) addLags(nodes []telemetry.Node, readings map[string]Reading) {
+// It also adds the series and the events of the consumer groups.
+func (a *Assembler) addLags(s *telemetry.Snapshot, readings map[string]Reading) {
+	nodes := s.Nodes
 	var brokers []telemetry.Node
 	var offsets []component.Offset
 	for _, n := range nodes {
@@ -54,14 +61,19 @@ func (a *Assembler) addLags(nodes []telemetry.Node, readings map[string]Reading)
 			}
 		}
 	}
+
+	described := groupsOf(brokers, readings)
+	s.Events = append(s.Events, a.rebalanceEvents(described, s)...)
 	if a.about.Series && len(brokers) > 0 {
 		first := &nodes[slices.IndexFunc(nodes, func(n telemetry.Node) bool { return n.ID == brokers[0].ID })]
-		first.Series = append(first.Series, a.partitionLags(offsets)...)
+		first.Series = slices.Concat(first.Series, a.partitionLags(offsets, described), described.states())
 	}
 }
 
-// partitionLags returns the series partition_lag. Only one broker gets it, so that views can add up its values.
-func (a *Assembler) partitionLags(offsets []component.Offset) (all []telemetry.Series) {
+// partitionLags returns the series partition_lag and partition_status. Only one broker gets them, so that views can add
+// up their values.
+func (a *Assembler) partitionLags(offsets []component.Offset, described groups) (all []telemetry.Series) {
+	var statuses []telemetry.Series
 	latest := latestOf(offsets)
 	for _, o := range slices.SortedFunc(maps.Keys(latest), func(x, y component.Offset) int {
 		return cmp.Or(cmp.Compare(x.Topic, y.Topic), cmp.Compare(x.Group, y.Group), int(x.Partition-y.Partition))
@@ -69,11 +81,12 @@ func (a *Assembler) partitionLags(offsets []component.Offset) (all []telemetry.S
 		end, known := latest[component.Offset{Topic: o.Topic, Partition: o.Partition}]
 		if topic := a.topics[o.Topic]; o.Group != "" && known && topic != "" && len(all) < maxFigures {
 			labels := map[string]string{"topic": topic, "group": o.Group, "partition": fmt.Sprint(o.Partition)}
-			lag := float64(max(0, end-latest[o]))
-			all = append(all, telemetry.Series{Name: "partition_lag", Labels: labels, Value: lag})
+			o.At = latest[o]
+			lag := telemetry.Series{Name: "partition_lag", Labels: labels, Value: float64(max(0, end-o.At))}
+			all, statuses = append(all, lag), append(statuses, a.partitionStatus(described, o, lag))
 		}
 	}
-	return all
+	return append(all, statuses...)
 }
 
 // latestOf returns the highest position of each partition and group: while one moves, two brokers report it.

@@ -32,6 +32,8 @@ type Reading struct {
 	Topics map[string]string `json:",omitempty"`
 	// Offsets contains the positions that this broker knows. The lag of a topic follows from those of all brokers.
 	Offsets []Offset `json:",omitempty"`
+	// Groups contains the consumer groups that this broker coordinates.
+	Groups []Group `json:",omitempty"`
 }
 
 // Dialer opens connections to a component.

@@ -48,6 +48,7 @@ func (kafka) Read(ctx context.Context, dial Dialer, target Target) (Reading, err
 		reading.Role = "broker"
 	}
 	reading.Offsets = kafkaOffsets(ctx, client.SeedBrokers()[0], response, self)
+	reading.Groups = kafkaGroups(ctx, client.SeedBrokers()[0], reading.Offsets)
 	return reading, nil
 }
 

@@ -121,3 +121,30 @@ func TestAKafkaBrokerReportsEndsAndCommits(t *testing.T) {
 	require.Equal(t, "orders", r.Topics[id])
 	require.ElementsMatch(t, []Offset{{Topic: id, At: 5}, {Topic: id, Group: "billing", At: 1}}, r.Offsets)
 }
+
+func TestAKafkaBrokerReportsWhoOwnsAPartition(t *testing.T) {
+	cluster, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(1, "orders"))
+	require.NoError(t, err)
+	t.Cleanup(cluster.Close)
+	client, err := kgo.NewClient(kgo.SeedBrokers(cluster.ListenAddrs()...), kgo.DefaultProduceTopic("orders"),
+		kgo.ConsumerGroup("billing"), kgo.ConsumeTopics("orders"), kgo.DisableAutoCommit())
+	require.NoError(t, err)
+	t.Cleanup(client.Close)
+	require.NoError(t, client.ProduceSync(t.Context(), kgo.StringRecord("order")).FirstErr())
+	require.NoError(t, client.CommitRecords(t.Context(), client.PollRecords(t.Context(), 1).Records()...))
+
+	groups := func() (found []Group) {
+		for try := 0; try < 10 && len(found) == 0; try++ { // on a busy machine, the broker may respond too late
+			found = readKafka(t, cluster.ListenAddrs()[0]).Groups
+		}
+		require.Len(t, found, 1)
+		return found
+	}
+	group := groups()[0]
+	require.Equal(t, GroupStable, group.State)
+	require.Len(t, group.Members, 1)
+	require.Equal(t, map[string][]int32{"orders": {0}}, group.Members[0].Partitions)
+
+	client.Close()
+	require.Equal(t, []Group{{Name: "billing", State: GroupEmpty}}, groups())
+}
