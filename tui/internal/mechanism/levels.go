@@ -2,6 +2,7 @@ package mechanism
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
@@ -66,7 +67,18 @@ func (h history) missing(name string) (remark, bool) {
 	now, source := h.now(), h.source(name)
 	_, isNode := now.states[name]
 	_, exists := now.states[source]
-	return now.absence(name, source), isNode || exists && !now.reporting[source]
+	isSilent := exists && !now.reporting[source]
+	return now.absence(name, source), isNode || (isSilent && !h.hadGone(name, source))
+}
+
+// hadGone reports whether the last rows that a node has measured were without a row.
+func (h history) hadGone(name, source string) bool {
+	for _, t := range slices.Backward(h) {
+		if t.reads(source) {
+			return t.rows[name] == nil
+		}
+	}
+	return false
 }
 
 func (v *View) level(name string, r, earlier *row) line {

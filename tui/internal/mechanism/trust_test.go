@@ -196,6 +196,20 @@ func TestAPictureStaysWhileItsSourceIsDown(t *testing.T) {
 	assert.Regexp(t, `(?s)done 75 %.*✗ queue down`, textOf(canvasOf(p, p.Rows)))
 }
 
+func TestARowThatHadGoneDoesNotReturnWhenItsSourceDies(t *testing.T) {
+	declared := format.View{Widget: format.WidgetLevels, Series: []format.Series{{Value: "stat:lag", Row: "{of}"}}}
+	lines := drawn(declared, run(10, func(second int, s *telemetry.Snapshot) {
+		s.Nodes = []telemetry.Node{down("a"), labelled("b", "lag", map[string]float64{"steady": 1})}
+		if second <= 5 {
+			s.Nodes[0] = labelled("a", "lag", map[string]float64{fmt.Sprint("offset-", second): 1})
+		}
+	}))
+
+	text := strings.Join(lines, "\n")
+	assert.Regexp(t, `offset-5 .*✗ a down`, text)
+	assert.Equal(t, 1, strings.Count(text, "offset-"), text)
+}
+
 func TestFailuresTakeThePlaceOfTheNodeThatIsDown(t *testing.T) {
 	declared := format.View{Widget: format.WidgetShares, Unit: "/s", Tones: map[string]string{"failed": "bad"},
 		Series: []format.Series{{Value: "stat:keys", Part: "{node}"}, {Value: "failures", Part: "failed"}}}
