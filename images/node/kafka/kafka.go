@@ -11,9 +11,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"log/slog"
 	"net"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -30,6 +32,8 @@ type Record struct {
 	Source string `json:"source"`
 	// Number is the record's number within its source, starting at 1.
 	Number int64 `json:"number"`
+	// Name is set if the reader can follow the record as an item. The nodes then log what they do with it.
+	Name string `json:"name,omitempty"`
 	// Key is the record's key, even if the record has no key in Kafka.
 	Key string `json:"key,omitempty"`
 	// Item and Quantity are what is ordered, if the record is an order.
@@ -37,6 +41,12 @@ type Record struct {
 	Quantity int64  `json:"quantity,omitempty"`
 	// Sent is when the record was created.
 	Sent time.Time `json:"sent"`
+}
+
+// ItemName returns a short name for a record, such as orders-42-9f3c. Its end tells the runs of a producer apart.
+func ItemName(source string, number int64) string {
+	producer, _, _ := strings.Cut(source, "-")
+	return fmt.Sprintf("%s-%d-%04x", producer, number, crc32.ChecksumIEEE([]byte(source))&0xffff)
 }
 
 // maxNumber is the largest number that is accepted.

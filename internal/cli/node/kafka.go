@@ -17,13 +17,15 @@ import (
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
+	"github.com/ddsctl/ddsctl/lib/itemlog"
 )
 
 func newKafkaCommand(con *console.Console) *cobra.Command {
 	return command.Group("kafka", "Run Kafka topics, producers, consumers and the counter of what was read",
 		`Runs programs around a Kafka cluster: they create topics, produce and consume
 records, and check whether records were lost or read twice.`,
-		newKafkaTopicsCommand(con), newKafkaProducerCommand(con), newKafkaConsumerCommand(con), newKafkaCounterCommand(), newKafkaAuditCommand(con))
+		newKafkaTopicsCommand(con), newKafkaProducerCommand(con), newKafkaConsumerCommand(con),
+		newKafkaCounterCommand(con), newKafkaAuditCommand(con))
 }
 
 // brokersFlag adds the flag --brokers, which all commands that use Kafka share.
@@ -72,7 +74,7 @@ func newKafkaTopicsCommand(con *console.Console) *cobra.Command {
 func newKafkaProducerCommand(con *console.Console) *cobra.Command {
 	var o producer.Options
 	cmd := service("producer", "Send numbered records to a topic, and remember which were acknowledged", func([]string) (server, error) {
-		o.Name, o.Log = cmp.Or(o.Name, o.Topic), logger(con)
+		o.Name, o.Log, o.ItemLog = cmp.Or(o.Name, o.Topic), logger(con), itemlog.New(con.Stdout)
 		p, err := producer.New(o)
 		return p, exit.AsUsage(err)
 	})
@@ -84,6 +86,7 @@ func newKafkaProducerCommand(con *console.Console) *cobra.Command {
 	flags.IntVar(&o.Keys, "keys", 100, "number of different keys, used in turn (0: no keys)")
 	flags.StringSliceVar(&o.Classes, "classes", nil, "prefixes of keys, used in turn (default: key)")
 	flags.StringSliceVar(&o.Items, "items", nil, "make each record an order for one of these items, used in turn")
+	flags.Int64Var(&o.NameEvery, "name-every", 0, "give every nth record a name, and log it as an item (0: none)")
 	flags.BoolVar(&o.Unkeyed, "unkeyed", false, "only store the key inside the record, so that the record can go to any partition")
 	flags.StringVar(&o.Acks, "acks", producer.AcksAll, "who has to acknowledge a record: all or leader")
 	flags.DurationVar(&o.GiveUp, "give-up", 0, "how long to retry sending a record (0: forever)")
@@ -119,9 +122,11 @@ func newKafkaConsumerCommand(con *console.Console) *cobra.Command {
 	return cmd
 }
 
-func newKafkaCounterCommand() *cobra.Command {
+func newKafkaCounterCommand(con *console.Console) *cobra.Command {
 	cmd := service("counter", "Count how often each record was read", func([]string) (server, error) {
-		return counter.New(), nil
+		c := counter.New()
+		c.ItemLog = itemlog.New(con.Stdout)
+		return c, nil
 	})
 	return cmd
 }

@@ -7,6 +7,7 @@
 package counter
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -19,12 +20,16 @@ import (
 
 	"github.com/ddsctl/ddsctl/images/node/kafka"
 	"github.com/ddsctl/ddsctl/images/node/kafka/numbers"
+	"github.com/ddsctl/ddsctl/lib/itemlog"
 )
 
 // Entry is a record that a consumer has read.
 type Entry struct {
 	Source string `json:"source"`
 	Number int64  `json:"number"`
+	Name   string `json:"name,omitempty"`
+	// Item is what was ordered, if the record is an order. Reading an order bills it.
+	Item string `json:"item,omitempty"`
 	// Sent is when the record was created, according to the producer's clock.
 	Sent time.Time `json:"sent"`
 }
@@ -52,6 +57,9 @@ const (
 
 // Counter counts reads. It is safe for concurrent use.
 type Counter struct {
+	// ItemLog gets the orders that are billed twice. It may be nil, and must be set before the first read.
+	ItemLog *itemlog.Log
+
 	mu      sync.Mutex
 	sources map[string]*source
 	total   Counts
@@ -99,9 +107,16 @@ func (c *Counter) Add(entries []Entry) error {
 		} else {
 			s.repeated++
 			c.total.Repeated++
+			c.noteRepeat(e)
 		}
 	}
 	return nil
+}
+
+func (c *Counter) noteRepeat(e Entry) {
+	if e.Item != "" {
+		c.ItemLog.Note(cmp.Or(e.Name, kafka.ItemName(e.Source, e.Number)), "billed twice", "")
+	}
 }
 
 // delay records how long a record took to arrive.

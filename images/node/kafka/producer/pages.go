@@ -23,6 +23,7 @@ func (p *Producer) Handler() http.Handler {
 	mux.HandleFunc("POST /pause", status(func() { p.Pause(true) }))
 	mux.HandleFunc("POST /resume", status(func() { p.Pause(false) }))
 	mux.HandleFunc("POST /begin", status(p.Begin))
+	mux.HandleFunc("POST /send", p.sendNamed)
 	mux.HandleFunc("POST /rate", func(w http.ResponseWriter, r *http.Request) {
 		rate, err := strconv.ParseFloat(r.URL.Query().Get("per_second"), 64)
 		if err == nil {

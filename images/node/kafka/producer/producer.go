@@ -19,6 +19,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/images/node/kafka"
 	"github.com/ddsctl/ddsctl/images/node/kafka/numbers"
+	"github.com/ddsctl/ddsctl/lib/itemlog"
 )
 
 // Options configures a Producer.
@@ -43,7 +44,10 @@ type Options struct {
 	// GiveUp is how long sending a record is retried; 0 means forever. It is unknown whether a record that was given up
 	// has been written.
 	GiveUp time.Duration
-	Log    *slog.Logger // nil discards the log
+	// NameEvery gives every nth record a name, so that it is logged as an item; 0 names none.
+	NameEvery int64
+	ItemLog   *itemlog.Log // nil discards the events of items
+	Log       *slog.Logger // nil discards the log
 }
 
 // The values of Options.Acks.
@@ -267,6 +271,9 @@ func (p *Producer) one(ctx context.Context) {
 	if n := int64(len(p.options.Items)); n > 0 {
 		content.Item, content.Quantity = p.options.Items[number%n], 1+number/n%maxQuantity
 	}
+	if every := p.options.NameEvery; every > 0 && number%every == 0 {
+		content.Name = kafka.ItemName(content.Source, number)
+	}
 	value, err := json.Marshal(content)
 	record := &kgo.Record{Key: key, Value: value}
 	if p.options.Unkeyed {
@@ -278,6 +285,7 @@ func (p *Producer) one(ctx context.Context) {
 		p.options.Log.Error("cannot send", "number", number, "error", err) // it remains pending, so the status shows it
 		return
 	}
+	p.noteSent(content.Name, content.Key)
 	p.client.Produce(ctx, record, func(_ *kgo.Record, err error) {
 		p.mu.Lock()
 		defer p.mu.Unlock()
