@@ -26,7 +26,6 @@ import (
 	"github.com/ddsctl/ddsctl/images/node/kafka/consumer"
 	"github.com/ddsctl/ddsctl/images/node/kafka/counter"
 	"github.com/ddsctl/ddsctl/images/node/kafka/producer"
-	"github.com/ddsctl/ddsctl/images/node/kafka/stage"
 	"github.com/ddsctl/ddsctl/images/node/ledger"
 	"github.com/ddsctl/ddsctl/images/node/logstore"
 	"github.com/ddsctl/ddsctl/images/node/mysqlhealth"
@@ -81,7 +80,6 @@ func services(t *testing.T) map[string]http.Handler {
 		"kafka/consumer":     new(consumer.Consumer).Handler(),
 		"kafka/counter":      counter.New().Handler(),
 		"kafka/producer":     sender.Handler(),
-		"kafka/stage":        new(stage.Stage).Handler(),
 		"ledger":             new(ledger.Ledger).Handler(),
 		"logstore":           new(logstore.Store).Handler(),
 		"mysqlhealth":        new(mysqlhealth.Checker).Handler(),
@@ -108,6 +106,7 @@ func services(t *testing.T) map[string]http.Handler {
 // removedServices lists the released packages whose roles were removed when the last lab stopped using them.
 var removedServices = []string{
 	"cacheaside",
+	"kafka/stage",
 }
 
 // variable is a part of a route that the client chooses, for example {name}.

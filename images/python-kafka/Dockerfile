@@ -5,7 +5,7 @@ RUN apt-get update \
  && apt-get install -y --no-install-recommends curl python3 python3-confluent-kafka \
  && rm -rf /var/lib/apt/lists/* /var/log/apt /var/log/dpkg.log
 
-COPY shared/ /usr/lib/python3/dist-packages/
+COPY shared/ files/ /usr/lib/python3/dist-packages/
 RUN python3 -m compileall -q /usr/lib/python3/dist-packages
 
 ENV PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1

@@ -148,6 +148,11 @@ func requireKept(t *testing.T, released []byte, value any) {
 // removedRoles lists the released roles of `ddsctl node` that were removed when the last lab stopped using them.
 var removedRoles = []string{
 	"node cache-aside",
+	"node events copier",
+	"node events filter",
+	"node events merger",
+	"node events sharder",
+	"node events splitter",
 }
 
 // removedFlags lists the released flags of roles that were removed when the last lab stopped using them.

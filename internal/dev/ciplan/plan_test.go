@@ -61,7 +61,6 @@ func TestAChangeChoosesExactlyWhatItCanBreak(t *testing.T) {
 		{"images/jaeger/try.yaml", "image jaeger"},
 		{"images/node/mysqlhealth/any.go", "lab mysql-health"},
 		{rolesFolder + "/mysqlhealth.go", "lab mysql-health"},
-		{"images/node/kafka/stage/any.go", "lab event-patterns"},
 		{"images/node/pager/any.go", "lab alerting"},
 
 		{"runtime/ready/wait.go", fixed},

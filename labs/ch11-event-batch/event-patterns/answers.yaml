@@ -2,7 +2,7 @@ never-arrives:
   solution: {number: 25}
   wrong_numbers: [0, 50]
   misconceptions:
-    low: Not every stage passes on all that it reads. Look at the option `--match`.
+    low: Not every stage passes on all that it reads. Look at what the filter matches.
     high: A splitter and a sharder choose one output for an event, but do not drop it. Each branch leads on to the shards.
   explanation: |
     25 %. The copier turns one event into two. The splitter and the sharder send each event to one of several outputs. The merger combines

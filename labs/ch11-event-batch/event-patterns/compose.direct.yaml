@@ -6,25 +6,30 @@ services:
   topics: {scale: 0}
   visits: {scale: 0}
   copier:
+    image: ddsctl/node
     command: [node, tier]
     depends_on: !reset {}
-    configs: [{source: copier, target: /etc/tier.yaml}]
+    configs: !override [{source: copier, target: /etc/tier.yaml}]
   filter:
+    image: ddsctl/node
     command: [node, tier]
     depends_on: !reset {}
-    configs: [{source: filter, target: /etc/tier.yaml}]
+    configs: !override [{source: filter, target: /etc/tier.yaml}]
   splitter:
+    image: ddsctl/node
     command: [node, tier]
     depends_on: !reset {}
-    configs: [{source: splitter, target: /etc/tier.yaml}]
+    configs: !override [{source: splitter, target: /etc/tier.yaml}]
   merger:
+    image: ddsctl/node
     command: [node, tier]
     depends_on: !reset {}
-    configs: [{source: merger, target: /etc/tier.yaml}]
+    configs: !override [{source: merger, target: /etc/tier.yaml}]
   sharder:
+    image: ddsctl/node
     command: [node, tier]
     depends_on: !reset {}
-    configs: [{source: sharder, target: /etc/tier.yaml}]
+    configs: !override [{source: sharder, target: /etc/tier.yaml}]
 
 configs:
   copier: {file: ./direct/copier.yaml}

@@ -1,6 +1,9 @@
 # Three splitters, each with its own topic, and a sharder in front of them.
 x-stage: &stage
-  image: ddsctl/node
+  image: ddsctl/python-kafka
+  configs:
+    - {source: patterns, target: /app/patterns.py}
+    - {source: stage, target: /app/stage.py}
   networks: [lab]
   read_only: true
   cap_drop: [ALL]
@@ -17,14 +20,14 @@ services:
       "shard-0:1:3:2", "shard-1:1:3:2", "shard-2:1:3:2", "filtered:1:3:2", "people-b:1:3:2", "people-c:1:3:2"]
   # work ─▶ filtered
   filter:
-    command: [node, events, filter, --every, 1s, --from, work, --to, filtered, --match, "^(eu|us|asia)-"]
+    command: [/app/patterns.py, filter, --from, work, --to, filtered]
   # filtered ─▶ people, people-b, people-c
   divider:
     <<: *stage
-    command: [node, events, sharder, --name, divider, --every, 1s, --from, filtered, --to, "people,people-b,people-c"]
+    command: [/app/patterns.py, sharder, --name, divider, --from, filtered, --to, "people,people-b,people-c"]
   splitter-b:
     <<: *stage
-    command: [node, events, splitter, --name, splitter-b, --every, 1s, --from, people-b, --branch, "eu=^eu-", --rest, world]
+    command: [/app/patterns.py, splitter, --name, splitter-b, --from, people-b, --branch, "eu=^eu-", --rest, world]
   splitter-c:
     <<: *stage
-    command: [node, events, splitter, --name, splitter-c, --every, 1s, --from, people-c, --branch, "eu=^eu-", --rest, world]
+    command: [/app/patterns.py, splitter, --name, splitter-c, --from, people-c, --branch, "eu=^eu-", --rest, world]

@@ -30,7 +30,10 @@ x-settings: &settings
 
 x-stage: &stage
   <<: *hardened
-  image: ddsctl/node
+  image: ddsctl/python-kafka
+  configs:
+    - {source: patterns, target: /app/patterns.py}
+    - {source: stage, target: /app/stage.py}
   mem_limit: 96m
   pids_limit: 50
   depends_on: {topics: {condition: service_completed_successfully}}
@@ -64,35 +67,39 @@ services:
   visits:
     <<: *hardened
     image: ddsctl/node
-    command: [node, kafka, producer, --topic, visits, --rate, "40", --classes, "eu,us,asia,bot"]
+    command: [node, kafka, producer, --topic, visits, --rate, "40", --classes, "eu,us,asia,bot", --name-every, "41"]
     ports: ["127.0.0.1:21111:8080"]
     mem_limit: 160m
     pids_limit: 50
     depends_on: {topics: {condition: service_completed_successfully}}
 
-  # The stages. Each one starts a batch once per second, because a transaction costs the brokers more than the events in it.
+  # The stages. Each one runs a function of patterns.py.
   #
   # visits ─▶ archive, work
   copier:
     <<: *stage
-    command: [node, events, copier, --every, 1s, --from, visits, --to, "archive,work"]
+    command: [/app/patterns.py, copier, --from, visits, --to, "archive,work"]
   # work ─▶ people
   filter:
     <<: *stage
-    command: [node, events, filter, --every, 1s, --from, work, --to, people, --match, "^(eu|us|asia)-"]
+    command: [/app/patterns.py, filter, --from, work, --to, people]
   # people ─▶ eu, world
   splitter:
     <<: *stage
-    command: [node, events, splitter, --every, 1s, --from, people, --branch, "eu=^eu-", --rest, world]
+    command: [/app/patterns.py, splitter, --from, people, --branch, "eu=^eu-", --rest, world]
     ports: ["127.0.0.1:21112:8080"]
   # eu, world ─▶ all
   merger:
     <<: *stage
-    command: [node, events, merger, --every, 1s, --from, "eu,world", --to, all]
+    command: [/app/patterns.py, merger, --from, "eu,world", --to, all]
   # all ─▶ shard-0, shard-1, shard-2
   sharder:
     <<: *stage
-    command: [node, events, sharder, --every, 1s, --from, all, --to, "shard-0,shard-1,shard-2"]
+    command: [/app/patterns.py, sharder, --from, all, --to, "shard-0,shard-1,shard-2", --last]
+
+configs:
+  patterns: {file: ./patterns.py}
+  stage: {file: ./stage.py}
 
 volumes:
   kafka-1: {}

@@ -128,6 +128,21 @@ try:
     run: ddsctl fault inject kill kafka-2
     about: every topic has a replication factor of 3
 
+items:
+  title: visits
+  from: [visits, copier, filter, divider, splitter, splitter-b, splitter-c, merger, sharder]
+  note: your visits, and every 41st of the others
+  send:
+    - label: a visit from Europe
+      node: visits
+      run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/send?name={name}&key=eu-{name}"]
+    - label: a visit from Asia
+      node: visits
+      run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/send?name={name}&key=asia-{name}"]
+    - label: a visit from a bot
+      node: visits
+      run: [/ddsctl, node, fetch, --method, POST, "http://127.0.0.1:8080/send?name={name}&key=bot-{name}"]
+
 variants:
   sharded:
     about: a second sharder divides the events among three splitters
@@ -215,6 +230,19 @@ lesson:
     conclusion: The filter drops the bots' visits, and all other stages pass their events on.
     code: Copier, merger and filter
     view: flow
+  - show: Change a stage
+    code: The sharder
+    view: flow
+    nodes: [filter]
+    window: 1s
+    quantity: where two visits end
+    readings:
+      - {label: anna, match: 'anna: (finished: all to shard-\d)'}
+      - {label: crawler, match: 'crawler: (dropped: from work)'}
+    claims:
+      - {text: the visit from Europe reaches a shard, prints: 'anna: finished'}
+      - {text: the filter drops the bot's visit, prints: 'crawler: dropped'}
+    conclusion: At each stage, one function of patterns.py decides where an event goes next.
   - exercise: who-waits
     question: The splitter, in the middle of the pipeline, dies. What do the stages before it do?
     answered_by: A dead stage
