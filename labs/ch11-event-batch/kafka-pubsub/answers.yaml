@@ -45,12 +45,12 @@ when-to-commit:
     edits:
       - {file: billing.py, old: "COMMIT_INTERVAL = 2  # seconds\n", new: "COMMIT_INTERVAL = 2  # seconds\nMAX_UNCOMMITTED = 10  # orders\n"}
       - {file: billing.py, old: "    while running():", new: "    uncommitted = 0\n    while running():"}
-      - {file: billing.py, old: "            bill(order)\n", new: "            bill(order)\n            uncommitted += 1\n"}
+      - {file: billing.py, old: "            handle(order)\n", new: "            handle(order)\n            uncommitted += 1\n"}
       - {file: billing.py, old: "if time.monotonic()", new: "if uncommitted >= MAX_UNCOMMITTED or time.monotonic()"}
       - {file: billing.py, old: "            last_commit =", new: "            uncommitted = 0\n            last_commit ="}
   wrong:
     - about: a commit before the work
-      edits: [{file: billing.py, old: "            bill(order)", new: "            commit(consumer)\n            bill(order)"}]
+      edits: [{file: billing.py, old: "            handle(order)", new: "            commit(consumer)\n            handle(order)"}]
       fails: a crash loses no order
     - about: a shorter interval
       edits: [{file: billing.py, old: "COMMIT_INTERVAL = 2", new: "COMMIT_INTERVAL = 0.1"}]

@@ -1,12 +1,13 @@
 """Runs billing.py with simulated brokers. After each bill and each commit, it counts what a crash would cost."""
 
-import sys
+import bisect
 from collections.abc import Callable
 from pathlib import Path
 
 import harness  # only in the lab: ddsctl lab exec kafka-pubsub billing-1 python3 /app/checks.py
 import simulated
-from simulated import COMMIT_SECONDS, ORDERS, Brokers, Case, Message
+from brokers import COMMIT_SECONDS, ORDERS, PARTITIONS, Brokers, Case, index_of
+from records import Message
 
 MAX_REPEATED = 10  # orders
 MIN_RATE = 100  # orders per second
@@ -23,40 +24,44 @@ class Run:
     """Runs billing.py in one case, and keeps the worst that a crash could have done."""
 
     def __init__(self, case: Case) -> None:
-        self.billed: set[Message] = set()
-        self.billed_in: set[tuple[Message, int]] = set()  # with the number of rebalances until then
+        self.billed: list[list[int]] = [[] for _ in range(PARTITIONS)]  # the sorted offsets of each partition
+        self.billed_in: set[tuple[int, int]] = set()  # each order, with the number of rebalances until then
         self.lost = self.repeated = 0
         self.brokers = simulated.brokers = Brokers(case, self.count_lost)
 
-        replace_plumbing(self.bill, lambda: self.brokers.delivered < ORDERS)
+        replace_plumbing(self.bill, lambda: len(self.brokers.delivered) < ORDERS)
         simulated.consumers.clear()
         harness.case(case.story)
         harness.run()
-        if len(self.billed) < ORDERS // 2:
-            harness.fail(f"if {case.story}, billing.py bills only {len(self.billed)} of {ORDERS} orders")
+        if self.count_billed() < ORDERS // 2:
+            harness.fail(f"if {case.story}, billing.py bills only {self.count_billed()} of {ORDERS} orders")
 
     def bill(self, order: Message) -> None:
         if not isinstance(order, Message):
             raise TypeError(f"bill needs an order as poll returns it, not {type(order).__name__}")
-        if (order, self.brokers.rebalances) in self.billed_in:
-            harness.fail(f"if {self.brokers.case.story}, order {order.index + 1} is billed twice without any crash")
+        index = index_of(order.partition(), order.offset())
+        if (index, self.brokers.rebalances) in self.billed_in:
+            harness.fail(f"if {self.brokers.case.story}, order {index + 1} is billed twice without any crash")
 
-        for consumer in simulated.consumers:
-            consumer.work_in_background()
-        self.brokers.store_commits()
+        simulated.work_in_background()
 
-        self.billed.add(order)
-        self.billed_in.add((order, self.brokers.rebalances))
-        committed = sum(map(self.brokers.is_committed, self.billed))
-        self.repeated = max(self.repeated, len(self.billed) - committed)
+        if order.offset() not in self.billed[order.partition()]:
+            bisect.insort(self.billed[order.partition()], order.offset())
+        self.billed_in.add((index, self.brokers.rebalances))
+        self.repeated = max(self.repeated, self.count_billed() - self.count_safe())
+
+    def count_billed(self) -> int:
+        return sum(map(len, self.billed))
+
+    def count_safe(self) -> int:
+        """Counts the orders that are billed and committed."""
+        return sum(bisect.bisect_left(self.billed[p], offset) for p, offset in self.brokers.committed.items())
 
     def count_lost(self) -> None:
-        committed = filter(self.brokers.is_committed, self.brokers.orders)
-        self.lost = max(self.lost, sum(order not in self.billed for order in committed))
+        self.lost = max(self.lost, sum(self.brokers.committed.values()) - self.count_safe())
 
 
 def replace_plumbing(bill: Callable[[Message], None], running: Callable[[], bool]) -> None:
-    sys.modules["confluent_kafka"] = simulated
     import plumbing
 
     vars(plumbing).update(bill=bill, running=running, serve=lambda consumer: None)
@@ -91,7 +96,7 @@ def few_repeats() -> str:
 
 def keeps_up() -> str:
     run = Run(BACKLOG)
-    commits, billed = run.brokers.awaited_commits, len(run.billed)
+    commits, billed = run.brokers.awaited_commits, run.count_billed()
     if billed < MIN_RATE * commits * COMMIT_SECONDS:
         harness.fail(
             f"billing.py waits for {commits} commits in {billed} orders. At {COMMIT_SECONDS * 1000:.0f} ms each, "
@@ -102,5 +107,6 @@ def keeps_up() -> str:
 
 if __name__ == "__main__":
     check = harness.choose(no_loss, few_repeats, keeps_up)
+    simulated.install()
     harness.watch(Path(__file__).with_name("billing.py"))
     harness.succeed(check())

@@ -1,6 +1,6 @@
 # Three Apache Kafka brokers, which are also the controllers. There are two topics with six partitions each: "orders" has three replicas of
-# each partition, and "clicks" has one. Start it with `ddsctl lab up kafka-pubsub`, or with `docker compose up` after `ddsctl image build`
-# has built the images.
+# each partition, and "clicks" has one. A third topic, "orders-dead", gets the orders that cannot be billed. Start the lab with
+# `ddsctl lab up kafka-pubsub`, or with `docker compose up` after `ddsctl image build` has built the images.
 name: kafka-pubsub
 
 x-hardened: &hardened
@@ -77,13 +77,13 @@ services:
   # Creates the topics (NAME:PARTITIONS:REPLICAS:MIN-IN-SYNC), or changes the last two numbers of existing ones, and exits.
   topics:
     <<: *program
-    command: [node, kafka, topics, --alter, "orders:6:3:2", "clicks:6:1"]
+    command: [node, kafka, topics, --alter, "orders:6:3:2", "clicks:6:1", "orders-dead:1:3:2"]
     depends_on: {kafka-1: {condition: service_healthy}, kafka-2: {condition: service_healthy}, kafka-3: {condition: service_healthy}}
 
   # The producers. Each one remembers which of its records were acknowledged.
   orders:
     <<: *program
-    command: [node, kafka, producer, --topic, orders, --rate, "50", --classes, customer, --items, "book,lamp,kettle,umbrella"]
+    command: [node, kafka, producer, --topic, orders, --rate, "50", --classes, customer, --items, "book,lamp,kettle,umbrella", --name-every, "47"]
     ports: ["127.0.0.1:21101:8080"]
     depends_on: &made {topics: {condition: service_completed_successfully}}
   clicks:
@@ -102,6 +102,9 @@ services:
       - {source: plumbing, target: /app/plumbing.py}
       - {source: checks, target: /app/checks.py}
       - {source: simulated, target: /app/simulated.py}
+      - {source: brokers, target: /app/brokers.py}
+      - {source: limits, target: /app/limits.py}
+      - {source: records, target: /app/records.py}
     stop_grace_period: 5s
     deploy: {replicas: 2}
     depends_on: &counted {topics: {condition: service_completed_successfully}, counter: {condition: service_started}}
@@ -121,6 +124,9 @@ configs:
   plumbing: {file: ./plumbing.py}
   checks: {file: ./checks.py}
   simulated: {file: ./simulated.py}
+  brokers: {file: ./brokers.py}
+  limits: {file: ./limits.py}
+  records: {file: ./records.py}
 
 volumes:
   kafka-1: {}

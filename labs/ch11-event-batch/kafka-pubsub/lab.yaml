@@ -121,9 +121,6 @@ experiments:
         why: Every partition waits for its dead replica until the cluster gives up on it. After that, no click fails.
 
 try:
-  - label: show leaders and ISR
-    run: "ddsctl lab exec kafka-1 kafka-topics --bootstrap-server kafka-1:9092 --describe --topic orders 2>&1 | grep Partition: | cut -f 3-6"
-    about: the leader and the in-sync replicas of each partition of orders
   - label: add a consumer
     run: ddsctl lab scale billing=3
     about: the consumer group rebalances its six partitions
@@ -131,14 +128,42 @@ try:
   - label: kill a consumer
     run: ddsctl fault inject kill billing-1
     about: it dies between two offset commits
-  - label: audit the orders
-    run: ddsctl lab exec counter /ddsctl node kafka audit
+  - label: retry without a limit
+    variant: stubborn
+    about: no dead letters; press t, and send a poison order
+  - label: allow 6 s per poll
+    variant: impatient
+    about: max.poll.interval.ms is 6000; press t, and send a slow order
+  - run: "ddsctl lab exec kafka-1 kafka-topics --bootstrap-server kafka-1:9092 --describe --topic orders 2>&1 | grep Partition: | cut -f 3-6"
+    about: the leader and the in-sync replicas of each partition of orders
+  - run: ddsctl lab exec counter /ddsctl node kafka audit
     about: count the acknowledged records that were lost or consumed twice
+
+items:
+  title: orders
+  from: [orders, billing, counter]
+  note: your orders, every 47th of the others, and all unusual events
+  send:
+    - label: an order
+      node: orders
+      run: [/ddsctl, node, fetch, --method, POST, --body, '{"item":"lamp","quantity":1}', "http://127.0.0.1:8080/send?name={name}"]
+    - label: a poison order
+      node: orders
+      run: [/ddsctl, node, fetch, --method, POST, --body, '{"item":"lamp","quantity":"two"}', "http://127.0.0.1:8080/send?name={name}"]
+    - label: a slow order (8 s)
+      node: orders
+      run: [/ddsctl, node, fetch, --method, POST, --body, '{"item":"piano","seconds":8}', "http://127.0.0.1:8080/send?name={name}"]
 
 variants:
   replicated:
     about: the topic clicks gets three replicas
     compose: compose.replicated.yaml
+  stubborn:
+    about: the consumers retry a malformed order without a limit
+    compose: compose.stubborn.yaml
+  impatient:
+    about: a consumer that has not polled for 6 s leaves its group
+    compose: compose.impatient.yaml
 
 outcome:
   figures:
@@ -175,6 +200,21 @@ views:
       - {value: "stat:partition_lag{topic=orders, group=billing}", row: consumer lag, part: behind, unit: orders}
     tones: {owned: cyan, behind: purple}
     note: "lagging: more than 25 records after the committed offset"
+  - name: partitions
+    title: lag by partition, with owner and committed offset
+    widget: levels
+    unit: orders
+    of: 50
+    series:
+      - {value: "stat:partition_status{topic=orders, group=billing}", row: "{partition} {owner} at {committed}"}
+  - name: owners
+    title: partition owners and rebalances
+    widget: lanes
+    window: 30s
+    series:
+      - {value: "stat:group_state{group=billing}", row: "group", part: "{state}"}
+      - {value: "stat:partition_status{topic=orders, group=billing} >= 0", row: "partition {partition}", part: "{owner}"}
+    tones: {stable: good, rebalancing: warn, empty: bad, nobody: warn, unknown: idle}
   - name: copies
     title: acknowledgements by topic
     widget: lanes
@@ -234,6 +274,49 @@ lesson:
     nodes: [billing]
   - exercise: each-its-own
     nodes: [billing]
+  - show: A poison order
+    variant: stubborn
+    view: partitions
+    nodes: [billing]
+    needs: &balanced
+      - until: min(stat:consumer_partitions{node=billing-1}) == 3
+      - until: min(stat:consumer_partitions{node=billing-2}) == 3
+      - until: min(stat:lag:orders{node=kafka-1}) < 150
+    window: 1s
+    claims:
+      - {text: the same order fails again and again, prints: '(?s)(poison-1: failed.*){4}'}
+      - {text: orders that wait, expect: "last(stat:lag:orders{node=kafka-1}) > 150"}
+    moment:
+      when: ["stat:partition_lag{topic=orders, group=billing} > 200"]
+      window: 1s
+      text: One malformed order holds up the orders behind it, and the lag grows.
+  - show: A dead-letter topic
+    code: Giving up on an order
+    view: partitions
+    nodes: [billing]
+    needs: *balanced
+    window: 1s
+    quantity: what becomes of a poison order
+    readings:
+      - {label: poison-2, match: 'poison-2: (dead-lettered: to orders-dead)'}
+      - {label: the next order, match: 'next-2: (billed)'}
+    claims:
+      - {text: the order is in the dead-letter topic, prints: 'poison-2: dead-lettered'}
+      - {text: the order behind it is billed, prints: 'next-2: billed'}
+    conclusion: After three attempts, the consumer moves the order to another topic, and goes on with the next one.
+  - show: A slow handler
+    variant: impatient
+    view: owners
+    nodes: [billing]
+    needs: *balanced
+    window: 1s
+    claims:
+      - {text: the slow order is billed twice, prints: 'piano-1: billed twice'}
+    moment:
+      when: ["stat:group_state{group=billing, state=rebalancing} > 0", "stat:partition_lag{topic=orders, group=billing} > 200"]
+      window: 1s
+      mark: group
+      text: No consumer has died, but the group rebalances, and the orders pile up.
   - exercise: no-leader
     question: The broker that leads a partition dies. How long does a new order wait?
     quantity: longest wait of an order
@@ -378,10 +461,13 @@ exercises:
       all: true
       checks:
         - text: a crash loses no order
+          simulated: true
           command: {node: billing-1, run: [python3, /app/checks.py, no-loss], timeout: 45s}
         - text: a crash repeats at most 10 orders
+          simulated: true
           command: {node: billing-1, run: [python3, /app/checks.py, few-repeats], timeout: 45s}
         - text: the consumer can work off a backlog
+          simulated: true
           command: {node: billing-1, run: [python3, /app/checks.py, keeps-up], timeout: 45s}
         - text: in the lab, no order is lost when billing-1 is killed
           figure: orders that are not billed
@@ -392,6 +478,8 @@ exercises:
             - run: *begin
             - wait: 1s
             - run: *caught-up
+            # Stops billing-1 at the worst moment of a backlog, so that these checks can also judge code that cannot be simulated.
+            - run: {node: billing-1, run: [curl, -sS, -X, POST, "localhost:8080/worst?uncommitted=11"], timeout: 45s}
             - inject: [kill, billing-1]
             - wait: 1s
           command: &audit
@@ -407,7 +495,7 @@ exercises:
       - text: A crash repeats all orders since the last commit. How many can that be in two seconds, or in a tenth of a second, if many are waiting?
       - text: Count orders instead of seconds. Commit only what is billed, and wait for the commit before you bill more.
         cost: 1
-      - text: Add 1 to a counter after `bill(order)`. When it reaches 10, call `commit(consumer)` and set it to 0.
+      - text: Add 1 to a counter after `handle(order)`. When it reaches 10, call `commit(consumer)` and set it to 0.
         cost: 1
 
   - id: each-its-own

@@ -14,6 +14,11 @@ var commitTask = programTask{"kafka-pubsub", "when-to-commit"}
 // consumeFunction matches the function that the learner changes.
 var consumeFunction = regexp.MustCompile(`(?s)def consume\(.*?\n\n\n`)
 
+// countsPending follows that function, and removes an entry from the list pending for each confirmed commit.
+const countsPending = `
+pending = []
+CONNECTION["on_commit"] = lambda error, partitions: pending and pending.pop()`
+
 func TestAConsumerIsJudgedByWhatACrashWouldCost(t *testing.T) {
 	for name, c := range map[string]struct{ body, why string }{
 		"a commit after each small batch": {`
@@ -44,7 +49,62 @@ func TestAConsumerIsJudgedByWhatACrashWouldCost(t *testing.T) {
             bill(order)
             count += 1
             consumer.commit() if count % 10 else commit(consumer)`, ""},
+		"a warning about an order's timestamp": {`
+    while running():
+        for order in (orders := consumer.consume(10, timeout=0.2)):
+            bill(order)
+            if time.time() - order.timestamp()[1] / 1000 > 60:
+                print("WARN this order has waited for more than a minute")
+        if orders:
+            commit(consumer)`, ""},
+		"a producer for dead letters": {`
+    from confluent_kafka import Producer
+    dead_letters = Producer({"bootstrap.servers": CONNECTION["bootstrap.servers"]})
+    while running():
+        for order in (orders := consumer.consume(10, timeout=0.2)):
+            try:
+                bill(order)
+            except ValueError:
+                dead_letters.produce("orders-dead", order.value(), order.key())
+                dead_letters.flush()
+        if orders:
+            commit(consumer)`, ""},
+		"pending commits that on_commit counts": {`
+    while running():
+        if order := consumer.poll(timeout=0.2):
+            bill(order)
+            if len(pending) < 8:
+                pending.append(order)
+                consumer.commit(order, asynchronous=True)
+            else:
+                commit(consumer)` + countsPending, ""},
+		"a pause until a commit is confirmed": {`
+    while running():
+        for order in (orders := consumer.consume(10, timeout=0.2)):
+            bill(order)
+        if orders:
+            pending.append(orders)
+            consumer.commit()
+            consumer.pause(consumer.assignment())
+            while pending:
+                consumer.poll(0)
+            consumer.resume(consumer.assignment())` + countsPending, ""},
+		"a commit of the positions": {`
+    while running():
+        for order in (orders := consumer.consume(10, timeout=0.2)):
+            bill(order)
+        try:
+            consumer.commit(offsets=consumer.position(consumer.assignment()), asynchronous=False)
+        except KafkaException as error:
+            print(error)`, ""},
 
+		"store_offsets with automatic storing": {`
+    while running():
+        if order := consumer.poll(0.2):
+            bill(order)
+            consumer.store_offsets(order)`, "KafkaError{code=_INVALID_ARG"},
+		"a misspelt method": {`
+    consumer.pol(0.2)`, "AttributeError: 'Consumer' has no attribute 'pol'"},
 		"a commit after each order": {`
     while running():
         if order := consumer.poll(0.2):
@@ -125,7 +185,7 @@ func TestAConsumerIsJudgedByWhatACrashWouldCost(t *testing.T) {
         if orders := consumer.consume(10, 0.2):
             for order in orders:
                 bill(order)
-            consumer.commit(asynchronous=False)`, "rebalance in progress\nthe case: the brokers refuse one commit"},
+            consumer.commit(asynchronous=False)`, "in progress\"}\nthe case: the brokers refuse one commit"},
 		"no billing": {`
     while running():
         consumer.poll(0.2)`, "bills only 0 of 600 orders"},

@@ -166,7 +166,7 @@ func (task programTask) rejectionOf(t *testing.T, files map[string]string, maxRu
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
 
-	libraries := []string{absolute(t, pythonLibrary), absolute(t, functionLibrary)}
+	libraries := []string{absolute(t, pythonLibrary), absolute(t, functionLibrary), absolute(t, kafkaLibrary)}
 	onHost := strings.NewReplacer("/program/", dir+"/", "/app/", dir+"/", "/checks/", libraries[1]+"/checks/")
 	for _, c := range ex.Edit.Checks {
 		if !check.IsScript(c.Command) {

@@ -1,0 +1,4 @@
+# The consumers never give up on an order.
+services:
+  billing:
+    environment: {MAX_ATTEMPTS: "inf"}
