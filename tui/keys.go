@@ -89,7 +89,7 @@ func (m *Model) words() []command.Word {
 		words = append(words, word(screen.Change(func() { m.screen.Look.Choose(name) }), keymap.Nothing, "theme "+name))
 	}
 	for _, kind := range pages {
-		words = append(words, word(screen.Change(func() { m.tabs.Open(kind.Name) }), keymap.Lab, kind.Name))
+		words = append(words, word(screen.Change(func() { m.tabs.Open(kind.Name) }), kind.Key.Needs, kind.Name))
 	}
 	return words
 }

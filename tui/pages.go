@@ -7,6 +7,7 @@ import (
 	"github.com/ddsctl/ddsctl/tui/internal/page/events"
 	"github.com/ddsctl/ddsctl/tui/internal/page/exercises"
 	"github.com/ddsctl/ddsctl/tui/internal/page/guide"
+	"github.com/ddsctl/ddsctl/tui/internal/page/items"
 	"github.com/ddsctl/ddsctl/tui/internal/page/learn"
 	"github.com/ddsctl/ddsctl/tui/internal/page/links"
 	"github.com/ddsctl/ddsctl/tui/internal/page/logs"
@@ -27,6 +28,7 @@ var pages = []page.Kind{
 	{Name: "guide", Key: page.Digit(7), New: guide.New},
 	{Name: page.Exercises, Key: page.Digit(8), New: exercises.New},
 	{Name: page.Learn, Key: keymap.Lesson, New: learn.New},
+	{Name: "items", Key: keymap.Items, New: items.New},
 	{Name: page.Requests, Key: keymap.Requests, New: requests.New},
 	{Name: page.Sequence, Key: keymap.Sequence, New: diagram.New},
 }

@@ -4,8 +4,10 @@ LABEL ddsctl.image=shell
 RUN apt-get update \
  && apt-get install -y --no-install-recommends bind9-dnsutils ca-certificates curl etcd-client jq kcat \
       libmemcached-tools mariadb-client-core netcat-openbsd redis-tools \
+      python3 python3-confluent-kafka python3-pymemcache python3-pymysql python3-redis \
  && rm -rf /var/lib/apt/lists/* /var/log/apt /var/log/dpkg.log /usr/bin/etcdutl
 
+COPY shared/ /usr/lib/python3/dist-packages/
 COPY files/bashrc /etc/bash.bashrc
 COPY files/client.cnf /etc/mysql/conf.d/
 

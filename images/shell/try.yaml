@@ -12,4 +12,5 @@ services:
         curl --version; dig -v; nc -h; jq --version
         redis-cli --version; etcdctl version; mariadb --version; kcat -V
         memccat --version; memcdump --version; memcstat --version
+        python3 -c 'import confluent_kafka, etcd_client, peer, pymemcache, pymysql, redis'
     deploy: {mode: replicated-job}

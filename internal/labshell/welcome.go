@@ -20,6 +20,12 @@ type Welcome struct {
 	project     string
 	suggestions []suggestion
 	etcd        []string // the members, as HOST:PORT
+	modules     []string // Python's clients for the lab's servers
+}
+
+// pythonClients are the image's modules, by the kind of server.
+var pythonClients = map[string]string{
+	"etcd": "etcd_client", "kafka": "confluent_kafka", "memcached": "pymemcache", "mysql": "pymysql", "redis": "redis",
 }
 
 // suggestion is a command that changes nothing in the lab.
@@ -40,6 +46,9 @@ func WelcomeTo(project string, lab *labs.Lab) Welcome {
 	for _, server := range lab.Servers() {
 		if server.Kind == "etcd" {
 			w.etcd = append(w.etcd, server.Address())
+		}
+		if module, known := pythonClients[server.Kind]; known && !slices.Contains(w.modules, module) {
+			w.modules = append(w.modules, module)
 		}
 		general = append(general, forAnyServer(server))
 
@@ -166,6 +175,7 @@ func (w Welcome) Greeting() string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "This shell is on the networks of %s. Leave it with exit.\n", w.project)
 	fmt.Fprintf(&text, "Tools: %s\n", strings.Join(Programs, " "))
+	fmt.Fprintf(&text, "Python: python3, with %s\n", strings.Join(append(slices.Clone(w.modules), "http.client"), ", "))
 	text.WriteString("In the dashboard, your requests come from the node client.\n")
 	if len(w.suggestions) == 0 {
 		return text.String()

@@ -40,7 +40,7 @@ func TestTheGreetingSuitsTheLab(t *testing.T) {
 	for slug, wanted := range map[string][]string{
 		"etcd-leases":        {"etcdctl get --prefix ''", "curl -i http://vault:8080/owners.txt", "etcdctl lease list"},
 		"sharded-memcache":   {"memcdump --servers=cache-1:11211", "curl -i http://app:8080/page/page-7"},
-		"kafka-pubsub":       {"kcat -b kafka-1:9092 -L"},
+		"kafka-pubsub":       {"kcat -b kafka-1:9092 -L", "python3, with confluent_kafka"},
 		"prometheus-adapter": {"redis-cli -h redis -p 6379 --scan"},
 		"mysql-health":       {"mariadb -h mysql -P 3306 -u app -plab -D shop"},
 	} {
@@ -91,5 +91,13 @@ func TestTheImageDocumentsAndListsEveryProgram(t *testing.T) {
 	for _, name := range Programs {
 		assert.Regexp(t, `(?m)^\| command \|.* `+name+`[, ]`, readme)
 		assert.Regexp(t, `It has.* `+name+`\b`, string(bashrc))
+	}
+}
+
+func TestTheImageIsTriedWithEveryModuleThatAGreetingNames(t *testing.T) {
+	trial, err := os.ReadFile("../../images/shell/try.yaml")
+	require.NoError(t, err)
+	for _, module := range pythonClients {
+		assert.Regexp(t, `python3 -c 'import.* `+module+`[,']`, string(trial))
 	}
 }

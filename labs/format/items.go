@@ -1,13 +1,15 @@
 package format
 
 import (
+	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
 
-// ItemName is replaced by the item's name in the command that sends one.
-const ItemName = "{name}"
+// itemName is replaced by the item's name in the command that sends one.
+const itemName = "{name}"
 
 // Items are the things that pass through a lab. Its services log each event of one as "item NAME: EVENT: DETAIL".
 type Items struct {
@@ -32,13 +34,29 @@ type ItemSender struct {
 	Run []string `json:"run" yaml:"run" jsonschema:"required,minItems=1"`
 }
 
+// Command returns the command that sends an item with a name that has passed CheckItemName.
+func (s ItemSender) Command(name string) (words []string) {
+	for _, word := range s.Run {
+		words = append(words, strings.ReplaceAll(word, itemName, name))
+	}
+	return words
+}
+
+// CheckItemName accepts only names that need no quotes in a shell, a URL or JSON.
+func CheckItemName(name string) error {
+	if plain, _ := regexp.MatchString(`^[a-zA-Z0-9][a-zA-Z0-9-]{0,29}$`, name); !plain {
+		return errors.New("a name has up to 30 letters, digits and hyphens, such as order-7")
+	}
+	return nil
+}
+
 func (c *check) items(items *Items) {
 	if items == nil {
 		return
 	}
 	for i, sender := range items.Send {
-		if !slices.ContainsFunc(sender.Run, func(word string) bool { return strings.Contains(word, ItemName) }) {
-			c.add(fmt.Sprintf("items.send[%d].run", i), "the command does not name the item: put %s in it", ItemName)
+		if !slices.ContainsFunc(sender.Run, func(word string) bool { return strings.Contains(word, itemName) }) {
+			c.add(fmt.Sprintf("items.send[%d].run", i), "the command does not name the item: put %s in it", itemName)
 		}
 	}
 }

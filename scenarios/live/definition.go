@@ -84,6 +84,14 @@ func (l *Lab) Outcome() format.Outcome {
 	return l.Definition.Format.Outcome
 }
 
+// Items returns what the lab declares about its items, or nil.
+func (l *Lab) Items() *format.Items {
+	if l.Definition == nil || l.Definition.Format == nil {
+		return nil
+	}
+	return l.Definition.Format.Items
+}
+
 // routesOf returns what a lab declares about its requests.
 func routesOf(lab *labs.Lab) []telemetry.Route {
 	if lab.Format == nil {

@@ -134,6 +134,11 @@ func (l Lab) Shell(node string) Act {
 	return Act{Title: "open a shell in " + node, Args: l.placed([]string{"lab", "shell"}, node), Terminal: true}
 }
 
+// Exec runs a command in a node.
+func (l Lab) Exec(title, node string, command []string) Act {
+	return Act{Title: title, Args: append(l.placed([]string{"lab", "exec"}, node), command...)}
+}
+
 // Check checks an exercise.
 func (l Lab) Check(exercise string) Act {
 	return Act{Title: "check " + exercise, Args: l.flagged("exercise", "check", exercise)}

@@ -57,9 +57,11 @@ func Events(r cell.Region, events []telemetry.Event, scroll *Scroll) {
 
 // LogLine is a log line of a node.
 type LogLine struct {
-	Node string
-	Time time.Time
-	Text string
+	Node    string
+	Service string
+	// Time is when the line reached the dashboard, and Written when the node wrote it.
+	Time, Written time.Time
+	Text          string
 }
 
 // FilterLogs returns the lines that contain the filter, of one node or of all.

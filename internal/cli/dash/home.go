@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"io"
 	"iter"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -19,13 +17,10 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/labs/trylist"
 	"github.com/ddsctl/ddsctl/lib/redact"
-	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/logs"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/live"
 	"github.com/ddsctl/ddsctl/tui"
-	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
 // dashHome gives the dashboard access to the catalogue and to the running labs.
@@ -138,7 +133,7 @@ func (h *dashHome) session(ctx context.Context, lab workspace.Lab, named bool) (
 	secrets := handle.Secrets(ctx)
 	h.secrets.Store(lab.Name, secrets)
 	s := &tui.Session{Project: lab.Name, Lab: lab.Slug, Source: h.sourceOf(ctx, lab, handle),
-		Logs: dashLogs{client, lab, secrets}, Close: handle.Close, Named: named}
+		Logs: dashLogs{client, lab, secrets, handle.Items() != nil}, Close: handle.Close, Named: named}
 	if own := handle.Definition; own != nil && own.Guide() != "" {
 		s.Guide = grader.GuideSoFar(own, progress.New("", nil))
 		if lab.Asked().FreePorts { // the commands in the guide have to reach this lab
@@ -146,7 +141,7 @@ func (h *dashHome) session(ctx context.Context, lab workspace.Lab, named bool) (
 		}
 		s.Lesson = dashLesson{h.ws.WithLab(lab.Name), h.ws.Console}
 	}
-	s.Views, s.Outcome = handle.Views(), handle.Outcome()
+	s.Views, s.Outcome, s.Items = handle.Views(), handle.Outcome(), handle.Items()
 	s.Past = h.past.of(lab.Name, lab.State.Containers, time.Now())
 	s.HasShell = func(ctx context.Context, id string) (bool, error) { return workspace.HasShell(ctx, client, id) }
 	s.Study = dashStudy{h.ws.WithLab(lab.Name), lab.Slug}
@@ -190,39 +185,4 @@ func addFromCatalogue(ctx context.Context, replay *tui.Session) {
 	if replay.Views == nil {
 		replay.Views, replay.Outcome = lab.Format.Views, lab.Format.Outcome
 	}
-}
-
-// dashLogs follows the logs of a lab's nodes.
-type dashLogs struct {
-	engine  logs.Engine
-	lab     workspace.Lab
-	secrets *redact.Filter
-}
-
-// logTail is the number of past lines of each node that the dashboard shows at first.
-const logTail = 100
-
-// FollowLogs calls line for each log line of the lab's nodes, without secrets.
-func (l dashLogs) FollowLogs(ctx context.Context, line func(pane.LogLine)) error {
-	return logs.Copy(ctx, l.engine, l.lab.Name, logs.Options{Follow: true, Tail: logTail,
-		Select: func(c engine.Container) bool { return c.Helper() == "" }},
-		func(c engine.Container) io.Writer {
-			name := c.Service
-			if state, err := l.engine.State(ctx, l.lab.Name); err == nil {
-				if known := engine.NodeNames(state.Containers)[c.ID]; known != "" {
-					name = known
-				}
-			}
-			return lineSink(func(text string) { line(pane.LogLine{Node: name, Text: l.secrets.Text(text)}) })
-		})
-}
-
-// lineSink splits what is written to it into lines.
-type lineSink func(text string)
-
-func (s lineSink) Write(b []byte) (int, error) {
-	for text := range strings.SplitSeq(strings.TrimRight(string(b), "\n"), "\n") {
-		s(text)
-	}
-	return len(b), nil
 }

@@ -44,13 +44,13 @@ the command gets a terminal too; piped input is passed on to it.`,
 		RunE:              func(cmd *cobra.Command, args []string) error { return labExec(cmd.Context(), ws, o, args) },
 	}
 	execFlags(cmd, &o)
+	cmd.Flags().SetInterspersed(false) // arguments after the node belong to the command
 	command.LabFlag(cmd, ws)
 	return cmd
 }
 
 func execFlags(cmd *cobra.Command, o *execOptions) {
 	flags := cmd.Flags()
-	flags.SetInterspersed(false) // arguments after the node belong to the command
 	flags.BoolVarP(&o.noTTY, "no-tty", "T", false, "do not allocate a terminal for the command")
 	flags.StringVarP(&o.user, "user", "u", "", "user to run the command as")
 	flags.StringVarP(&o.workDir, "workdir", "w", "", "working directory of the command")

@@ -3,7 +3,6 @@ package lab
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -22,36 +21,28 @@ func newShellCommand(ws *workspace.Workspace) *cobra.Command {
 		Use:   "shell [LAB] [NODE | -- COMMAND [ARG...]]",
 		Short: "Open a shell with real clients in a running lab, or one in a node",
 		Long: `Without NODE, opens a shell on the lab's networks. It has curl, dig, nc, jq,
-redis-cli, etcdctl, mariadb, kcat and the memcached tools, and reaches each
-service by its name. Its image is built the first time. In the dashboard, its
-requests come from the client. With -- COMMAND, runs only that command there.
+redis-cli, etcdctl, mariadb, kcat, the memcached tools, and Python with client
+libraries. It reaches each service by its name. Its image is built the first
+time. In the dashboard, its requests come from the client. With -- COMMAND, runs
+only that command there.
 
 With NODE, opens the shell of that node's own image.`,
 		Example: `  ddsctl lab shell
   ddsctl lab shell etcd-leases -- etcdctl lease list
+  ddsctl lab shell kafka-pubsub -- python3 - < consumer.py
   ddsctl lab shell redis-1
   ddsctl lab shell -u root sharded-redis twemproxy`,
 		ValidArgsFunction: command.CompleteNodes(ws, 1, false),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			names, program := splitAtDash(args, cmd.ArgsLenAtDash())
-			return labShell(cmd.Context(), ws, o, names, program)
+			if dash := cmd.ArgsLenAtDash(); dash >= 0 {
+				return labShell(cmd.Context(), ws, o, args[:dash], args[dash:])
+			}
+			return labShell(cmd.Context(), ws, o, args, nil)
 		},
 	}
 	execFlags(cmd, &o)
 	command.LabFlag(cmd, ws)
 	return cmd
-}
-
-// splitAtDash returns the arguments before and after --. The parser removes it, and reports its position as dash, only
-// if no argument comes before it.
-func splitAtDash(args []string, dash int) (before, after []string) {
-	if dash >= 0 {
-		return args[:dash], args[dash:]
-	}
-	if at := slices.Index(args, "--"); at >= 0 {
-		return args[:at], args[at+1:]
-	}
-	return args, nil
 }
 
 func labShell(ctx context.Context, ws *workspace.Workspace, o execOptions, names, program []string) error {
@@ -73,7 +64,7 @@ func labShell(ctx context.Context, ws *workspace.Workspace, o execOptions, names
 }
 
 var errShellArguments = exit.Usagef("too many arguments: run a command with `ddsctl lab shell [LAB] -- COMMAND`, " +
-	"or in a node with `ddsctl lab exec NODE COMMAND`; flags come before the lab")
+	"or in a node with `ddsctl lab exec NODE COMMAND`")
 
 func shellOnNetworks(
 	ctx context.Context, ws *workspace.Workspace, o execOptions, lab workspace.Lab, program []string,

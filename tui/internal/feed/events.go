@@ -82,6 +82,7 @@ func (f *Feed) Log(lines []pane.LogLine) {
 		if l.Time.IsZero() {
 			l.Time = now
 		}
+		f.noteItem(l)
 		t.lines = screen.KeepLast(append(t.lines, l), pastLines)
 	}
 

@@ -46,6 +46,7 @@ type Feed struct {
 	closing  sync.WaitGroup
 
 	timeline timeline
+	items    itemIndex
 	readers  readers
 	earlier  []telemetry.Snapshot // what an earlier dashboard has seen, until the first Snapshot arrives
 	seen     time.Time

@@ -167,7 +167,7 @@ func (w *watch) followLogs(ctx context.Context) {
 		_ = w.session.Logs.FollowLogs(ctx, func(l pane.LogLine) {
 			w.mu.Lock()
 			defer w.mu.Unlock()
-			if len(w.lines) < keptLines {
+			if len(w.lines) < pastLines {
 				w.lines = append(w.lines, l)
 			}
 			select {

@@ -89,6 +89,12 @@ var (
 	Slow     = Define("s", "s", "", Lab)
 )
 
+// Keys for the items of queues, topics and barriers.
+var (
+	Items = Define("t", "t", "list them; again: single requests", Lab|Tracked)
+	Send  = Define("n", "n", "in the list: send one, and follow it", Live|Tracked)
+)
+
 // Keys that move through time.
 var (
 	Freeze      = Define("space", "space", "pause, or return to live", Lab)
@@ -142,6 +148,7 @@ func listed() []Group {
 			Check, Palette, Output}},
 		{"view", []*Key{Up, Enter, PageUp, Home, Next, NextHit, Sort, Table, View, ZoomIn, ZoomFit, Fold, PanUp, Forget,
 			Lesson}},
+		{"items", []*Key{Items, Send}},
 		{"requests", []*Key{Requests, Sequence, Failed}},
 		{"time", []*Key{Freeze, StepBack, Earlier, FaultBefore, SlowDown}},
 		{"general", []*Key{Filter, Back, Pages, PreviousPage, Copy, Mouse, Picture, Vector, Film, Labs, Help, Suspend,

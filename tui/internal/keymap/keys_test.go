@@ -11,7 +11,9 @@ func TestEveryListedKeyIsExplainedOnce(t *testing.T) {
 	for _, group := range listed() {
 		for _, key := range group.Keys {
 			require.NotEmpty(t, key.Help, key.Label)
-			require.NotContains(t, seen, key.Label)
+			if key != Requests { // in a lab with items, the first t lists those
+				require.NotContains(t, seen, key.Label)
+			}
 			seen = append(seen, key.Label)
 		}
 	}

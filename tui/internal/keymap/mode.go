@@ -1,7 +1,7 @@
 package keymap
 
 // Need is a set of conditions under which a key applies.
-type Need uint8
+type Need uint16
 
 // Nothing is the need of a key that always applies.
 const Nothing Need = 0
@@ -22,6 +22,8 @@ const (
 	Catalogue
 	// Replay needs a recording.
 	Replay
+	// Tracked needs a lab whose items can be followed.
+	Tracked
 	// Lab needs any lab on display, also a recorded one.
 	Lab
 )
@@ -31,7 +33,7 @@ type Mode map[Need]string
 
 // Refusal returns why a key with some needs does not apply, or "" if it does.
 func (m Mode) Refusal(needs Need) string {
-	for _, need := range []Need{Lab, Live, Commands, Logged, Design, Source, Catalogue, Replay} {
+	for _, need := range []Need{Lab, Live, Commands, Logged, Design, Source, Catalogue, Replay, Tracked} {
 		if needs&need != 0 && m[need] != "" {
 			return m[need]
 		}

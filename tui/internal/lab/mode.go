@@ -35,6 +35,9 @@ func (l *Lab) Mode() keymap.Mode {
 	if l.Feed.Session.Logs == nil && !l.Absent {
 		refuse("a recording has no logs", keymap.Logged)
 	}
+	if l.Feed.Session.Items == nil {
+		refuse("items can be followed only in a running lab that declares them", keymap.Tracked)
+	}
 	return mode
 }
 

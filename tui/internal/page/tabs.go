@@ -75,6 +75,11 @@ func (t *Tabs) turn(to int) {
 	}
 }
 
+// has reports whether the lab has a page. Only the list of items can be missing.
+func (t *Tabs) has(page int) bool {
+	return t.kinds[page].Key.Needs&keymap.Tracked == 0 || t.env.Lab.Feed.Session.Items != nil
+}
+
 // Keys returns the bindings of the open page, the shortcuts of all pages, and the keys that open a page.
 func (t *Tabs) Keys() []keymap.Binding {
 	keys := t.Page().Keys()
@@ -82,11 +87,19 @@ func (t *Tabs) Keys() []keymap.Binding {
 		if p, ok := p.(Shortcutter); ok {
 			keys = append(keys, p.Shortcuts()...)
 		}
-		keys = append(keys, keymap.On(t.kinds[i].Key, func() { t.turn(i) }))
+		// The pages of items and requests share a key, which switches between them.
+		leadsOn := i == t.open && t.kinds[i].Key == keymap.Items
+		keys = append(keys, keymap.On(t.kinds[i].Key, func() { t.turn(i) }).If(t.has(i) && !leadsOn))
 	}
 
 	count := len(t.pages)
-	neighbour := func(by int) { t.turn((t.open + by + count) % count) }
+	neighbour := func(by int) {
+		to := (t.open + by + count) % count
+		for !t.has(to) {
+			to = (to + by + count) % count
+		}
+		t.turn(to)
+	}
 	return slices.Concat(keys, keymap.Both(keymap.NextPage, keymap.PreviousPage, neighbour), []keymap.Binding{
 		keymap.On(keymap.Back, func() { t.turn(t.origin) }).If(t.open != t.origin),
 		keymap.On(keymap.Back, func() { t.turn(0) }).If(t.open != 0),
@@ -97,15 +110,21 @@ func (t *Tabs) Keys() []keymap.Binding {
 // AllTabsWidth is the number of columns that the tabs of all pages need.
 const AllTabsWidth = 96
 
+// spaciousWidth is the number of columns from which the tabs are further apart.
+const spaciousWidth = AllTabsWidth + 11
+
 // Draw draws the tabs, and the filter of the open page.
 func (t *Tabs) Draw(r cell.Region, filter string) {
 	x, gap := 1, 2
-	if r.W < 82 || (r.W >= AllTabsWidth && r.W < AllTabsWidth+len(t.kinds)) { // all numbered pages fit into 80 columns
+	if r.W < 82 || (r.W >= AllTabsWidth && r.W < spaciousWidth) { // all numbered pages fit into 80 columns
 		gap = 1
 	}
 	short := r.W < 76 || (r.W < AllTabsWidth && !t.kinds[t.open].numbered())
 
 	for i, kind := range t.kinds {
+		if !t.has(i) {
+			continue
+		}
 		key, name := kind.Key.Label, kind.Name
 		if !kind.numbered() {
 			key += ":"

@@ -72,6 +72,7 @@ type Session struct {
 	Guide   string // Markdown
 	Outcome format.Outcome
 	Views   []format.View
+	Items   *format.Items // nil unless Logs has their events
 	Source  Source
 	Logs    Logs
 	Study   Study

@@ -191,6 +191,6 @@ func (p *overview) hints() (hints []keymap.Hint) {
 	add(keymap.Back, "close", p.listOpen())
 	add(keymap.Back, "back", p.board.Detail)
 	return append(hints, keymap.Kill.As("kill"), keymap.Faults.As("faults"), keymap.Undo.As("undo"),
-		keymap.Edit.As("edit"), keymap.Code.As("code"), keymap.Faster.As("traffic"), keymap.Shell.As("shell"),
-		keymap.Logs.As("logs"), keymap.Filter.As("filter"))
+		keymap.Items.As("items"), keymap.Edit.As("edit"), keymap.Code.As("code"), keymap.Faster.As("traffic"),
+		keymap.Shell.As("shell"), keymap.Logs.As("logs"), keymap.Filter.As("filter"))
 }

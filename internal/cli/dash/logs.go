@@ -1,0 +1,60 @@
+package dash
+
+import (
+	"context"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/ddsctl/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/lib/redact"
+	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/logs"
+	"github.com/ddsctl/ddsctl/tui/pane"
+)
+
+// dashLogs follows the logs of a lab's nodes.
+type dashLogs struct {
+	engine   logs.Engine
+	lab      workspace.Lab
+	secrets  *redact.Filter
+	hasItems bool
+}
+
+// The number of past lines of each node that the dashboard reads at first. The histories of items need more.
+const logTail, itemsTail = 100, 1000
+
+// FollowLogs calls line for each log line of the lab's nodes, without secrets.
+func (l dashLogs) FollowLogs(ctx context.Context, line func(pane.LogLine)) error {
+	options := logs.Options{Follow: true, Tail: logTail, Timestamps: true,
+		Select: func(c engine.Container) bool { return c.Helper() == "" }}
+	if l.hasItems {
+		options.Tail = itemsTail
+	}
+
+	return logs.Copy(ctx, l.engine, l.lab.Name, options, func(c engine.Container) io.Writer {
+		name := c.Service
+		if state, err := l.engine.State(ctx, l.lab.Name); err == nil {
+			if known := engine.NodeNames(state.Containers)[c.ID]; known != "" {
+				name = known
+			}
+		}
+		return lineSink(func(written time.Time, text string) {
+			line(pane.LogLine{Node: name, Service: c.Service, Written: written, Text: l.secrets.Text(text)})
+		})
+	})
+}
+
+// lineSink takes one line with each Write, and splits off its time. A warning about the log itself has none.
+type lineSink func(written time.Time, text string)
+
+func (s lineSink) Write(b []byte) (int, error) {
+	line := strings.TrimSuffix(string(b), "\n")
+	stamp, text, _ := strings.Cut(line, " ")
+	written, err := time.Parse(time.RFC3339Nano, stamp)
+	if err != nil {
+		written, text = time.Now(), line
+	}
+	s(written, text)
+	return len(b), nil
+}
