@@ -136,7 +136,7 @@ func unknownWordsFail(t *testing.T) {
 	check("completion", false)
 	eachCommand(func(name string, cmd *cobra.Command) {
 		isGroup := cmd.HasSubCommands() && name != "incident"
-		flagsEndAtNode := name == "lab exec" || name == "lab shell"
+		flagsEndAtNode := name == "lab exec"
 		if !isRole(name) && !flagsEndAtNode {
 			check(name, !isGroup && cmd.Use != cmd.Name())
 		}

@@ -31,6 +31,9 @@ func TestTheLabsShellHasTheRealClientsAndLeavesNothingBehind(t *testing.T) {
 	leases, _ := u.run("lab", "shell", u.name, "--", "etcdctl", "lease", "list")
 	require.Regexp(t, `found [1-9] leases`, leases)
 	u.run("lab", "shell", u.name, "--", "etcdctl", "--endpoints", "etcd:2379", "endpoint", "health")
+	page, _ := u.run("lab", "shell", u.name, "-T", "--", "python3", "-c",
+		"import etcd_client, peer; print(peer.Peer('vault:8080', 5).send('GET', '/owners.txt').text)")
+	require.Contains(t, page, "newest_token")
 	require.Empty(t, u.labShells())
 
 	printed, said, code := u.try("lab", "exec", u.name, "etcd", "etcdctl", "lease", "list")
