@@ -1,8 +1,8 @@
 package join
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -42,10 +42,12 @@ func (s *Server) Handler() http.Handler {
 		_, known := s.barrier.Join(r.PathValue("join"))
 		return known
 	})
-	readable.HandleNamed(mux, "PUT /joins/{join}/parts/{part}", s.servePart, func(r *http.Request) bool {
+	isPart := func(r *http.Request) bool {
 		j, _ := s.barrier.Join(r.PathValue("join"))
 		return slices.Contains(j.Needs, r.PathValue("part"))
-	})
+	}
+	readable.HandleNamed(mux, "PUT /joins/{join}/parts/{part}", s.servePart, isPart)
+	readable.HandleNamed(mux, "PUT /joins/{join}/failures/{part}", s.serveFailure, isPart)
 	return mux
 }
 
@@ -61,6 +63,10 @@ type View struct {
 	Idle    float64 `json:"idle_seconds"`
 	// Told reports whether the next stage has received the join.
 	Told bool `json:"told"`
+	// Failures has the reason for the latest failure of each part that has had one.
+	Failures map[string]string `json:"failures,omitempty"`
+	// Retries is the number of failed attempts at the part that a producer has asked for.
+	Retries int `json:"retries,omitempty"`
 }
 
 func view(j barrier.Join) View {
@@ -69,7 +75,15 @@ func view(j barrier.Join) View {
 	if !j.Ended.IsZero() {
 		until = j.Ended
 	}
-	return View{j.Name, j.State, j.Data, j.Parts, j.Missing(), round(until.Sub(j.Began)), round(j.Idle(now)), !j.Told.IsZero()}
+
+	v := View{
+		Join: j.Name, State: j.State, Data: j.Data, Parts: j.Parts, Missing: j.Missing(), Told: !j.Told.IsZero(),
+		Seconds: round(until.Sub(j.Began)), Idle: round(j.Idle(now)), Failures: map[string]string{},
+	}
+	for part, failure := range j.Failures {
+		v.Failures[part] = fmt.Sprintf("(attempt %d) %s", failure.Attempt, failure.Reason)
+	}
+	return v
 }
 
 // round converts milliseconds to seconds.
@@ -130,10 +144,37 @@ func (s *Server) servePart(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	recorded, err := s.barrier.Add(r.PathValue("join"), r.PathValue("part"), result)
+	if recorded && err == nil && s.program == nil { // without a program, the last part ends its join before the response
+		err = s.barrier.Review(barrier.FollowPolicy)
+	}
+	acknowledge(w, recorded, err)
+}
+
+// maxReason is how many characters of a failure's reason are kept.
+const maxReason = 200
+
+func (s *Server) serveFailure(w http.ResponseWriter, r *http.Request) {
+	q := r.URL.Query()
+	attempt, badAttempt := strconv.Atoi(cmp.Or(q.Get("attempt"), "0"))
+	permanent, badPermanent := strconv.ParseBool(cmp.Or(q.Get("permanent"), "false"))
+	if badAttempt != nil || attempt < 0 || badPermanent != nil {
+		api.Refuse(w, http.StatusBadRequest, errors.New("attempt must be a count, and permanent true or false"))
+		return
+	}
+	reason, ok := text(w, r)
+	if !ok {
+		return
+	}
+
+	reason = fmt.Sprintf("%.*s", maxReason, strings.Join(strings.Fields(reason), " "))
+	failure := barrier.Failure{Attempt: attempt, Permanent: permanent, Reason: reason}
+	recorded, err := s.barrier.AddFailure(r.PathValue("join"), r.PathValue("part"), failure)
+	acknowledge(w, recorded, err)
+}
+
+// acknowledge tells a producer what has become of its part or its failure.
+func acknowledge(w http.ResponseWriter, recorded bool, err error) {
 	if err != nil {
-		if errors.Is(err, barrier.ErrLate) {
-			s.late.Add(1)
-		}
 		refuse(w, err)
 		return
 	}
@@ -182,7 +223,9 @@ func (s *Server) serveJoins(w http.ResponseWriter, r *http.Request) {
 	}
 	views := []View{}
 	for _, j := range found {
-		views = append(views, view(j))
+		v := view(j)
+		v.Retries = j.Failures[q.Get("missing")].Attempt
+		views = append(views, v)
 	}
 	api.Say(w, http.StatusOK, map[string]any{"joins": views})
 }
@@ -221,47 +264,4 @@ func (s *Server) serveSettled(w http.ResponseWriter, r *http.Request) {
 	}
 	st := s.Stats()
 	api.Say(w, code, map[string]any{"settled": code == http.StatusOK, "joins": st.Joins, "waiting": st.Waiting, "untold": st.Untold, "unaccounted": st.Unaccounted})
-}
-
-// servePolicy changes the settings that are given as parameters, and keeps the others.
-func (s *Server) servePolicy(w http.ResponseWriter, r *http.Request) {
-	if err := policyInBody(r); err != nil {
-		api.Refuse(w, http.StatusBadRequest, err)
-		return
-	}
-	p := s.barrier.Policy()
-	if late := r.URL.Query().Get("late"); late != "" {
-		p.Late = barrier.Late(late)
-	}
-	patience, err := api.Within(r, "patience", p.Patience, time.Hour)
-	if err == nil {
-		p.Patience = patience
-		err = s.barrier.SetPolicy(p)
-	}
-	if err != nil {
-		api.Refuse(w, http.StatusBadRequest, err)
-		return
-	}
-	api.Say(w, http.StatusOK, map[string]any{"late": p.Late, "patience_seconds": p.Patience.Seconds()})
-}
-
-// policyInBody adds a policy in the body, such as {"late":"release","patience":"2s"}, to the parameters of the request.
-func policyInBody(r *http.Request) error {
-	text, err := io.ReadAll(io.LimitReader(r.Body, 1<<10))
-	if err != nil || len(text) == 0 {
-		return err
-	}
-	var body map[string]string
-	if err := json.Unmarshal(text, &body); err != nil {
-		return errors.New(`the body must be JSON such as {"late":"release","patience":"2s"}, or empty with the same parameters in the URL`)
-	}
-	query := r.URL.Query()
-	for key, value := range body {
-		if key != "late" && key != "patience" {
-			return fmt.Errorf("unknown key %q: use late and patience", key)
-		}
-		query.Set(key, value)
-	}
-	r.URL.RawQuery = query.Encode()
-	return nil
 }

@@ -8,7 +8,10 @@ import (
 	"github.com/ddsctl/ddsctl/images/node/join/barrier"
 )
 
-// Stats are the current statistics. All of them are derived from the journal, except Late and Again.
+// recently is how long a join counts as recent after it has ended.
+const recently = 10 * time.Second
+
+// Stats are the current statistics. All of them are derived from the journal, except Again.
 type Stats struct {
 	Joins   int `json:"joins"`
 	Waiting int `json:"waiting"`
@@ -23,9 +26,14 @@ type Stats struct {
 	// abandoned joins.
 	Missing int `json:"missing_parts"`
 	Wasted  int `json:"wasted_parts"`
-	// Late is the number of parts that arrived after their join had ended without them. Again is the number of joins
-	// that the next stage had already received. Both count from the start of the barrier.
-	Late  int64 `json:"late_parts"`
+	// Late is the number of parts that arrived after their join had ended without them. Discarded is Wasted plus Late.
+	Late      int `json:"late_parts"`
+	Discarded int `json:"discarded_parts"`
+	// FailedAttempts is the number of failures that producers have reported.
+	FailedAttempts int `json:"failed_attempts"`
+	// RecentlyFailed is the number of joins that were abandoned within the last ten seconds.
+	RecentlyFailed int `json:"recently_failed"`
+	// Again is the number of joins that the next stage had already received, since the barrier started.
 	Again int64 `json:"told_again"`
 	// Oldest is the age of the oldest waiting join, in seconds.
 	Oldest float64 `json:"oldest_seconds"`
@@ -36,11 +44,16 @@ type Stats struct {
 // Stats returns the current statistics.
 func (s *Server) Stats() Stats {
 	now := time.Now()
-	st := Stats{Late: s.late.Load(), Again: s.again.Load()}
+	st := Stats{Again: s.again.Load()}
 	idle := time.Duration(0)
 	for _, j := range s.barrier.Joins() {
 		st.Joins++
 		idle += j.Idle(now)
+		st.Late += len(j.LateParts)
+		for _, failure := range j.Failures {
+			st.FailedAttempts += failure.Attempt
+		}
+
 		switch j.State {
 		case barrier.Waiting:
 			st.Waiting++
@@ -53,12 +66,16 @@ func (s *Server) Stats() Stats {
 		case barrier.Failed:
 			st.Failed++
 			st.Wasted += len(j.Parts)
+			if now.Sub(j.Ended) < recently {
+				st.RecentlyFailed++
+			}
 		}
 		if (j.State == barrier.Whole || j.State == barrier.Partial) && j.Told.IsZero() {
 			st.Untold++
 		}
 	}
 	st.Unaccounted, st.Idle = st.Joins-st.Waiting-st.Whole-st.Partial-st.Failed, round(idle)
+	st.Discarded = st.Wasted + st.Late
 	return st
 }
 
@@ -82,7 +99,13 @@ var gauges = []gauge{
 	figure("untold", "Released joins that the next stage has not acknowledged yet.", func(s Stats) float64 { return float64(s.Untold) }),
 	figure("missing_parts", "Parts missing in released joins.", func(s Stats) float64 { return float64(s.Missing) }),
 	figure("wasted_parts", "Parts discarded with abandoned joins.", func(s Stats) float64 { return float64(s.Wasted) }),
-	figure("late_parts", "Parts that arrived after their join had ended without them, since the barrier started.", func(s Stats) float64 { return float64(s.Late) }),
+	figure("late_parts", "Parts that arrived after their join had ended without them.",
+		func(s Stats) float64 { return float64(s.Late) }),
+	figure("discarded_parts", "Wasted and late parts.", func(s Stats) float64 { return float64(s.Discarded) }),
+	figure("failed_attempts", "Failures that producers have reported.",
+		func(s Stats) float64 { return float64(s.FailedAttempts) }),
+	figure("recently_failed", "Joins abandoned within the last ten seconds.",
+		func(s Stats) float64 { return float64(s.RecentlyFailed) }),
 	figure("told_again", "Notifications of joins that the next stage had already received, since the barrier started.", func(s Stats) float64 { return float64(s.Again) }),
 	figure("oldest_seconds", "Age of the oldest waiting join.", func(s Stats) float64 { return s.Oldest }),
 	figure("idle_seconds", "Total time that parts have waited for others.", func(s Stats) float64 { return s.Idle }),

@@ -2,6 +2,7 @@ package join
 
 import (
 	"slices"
+	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 
@@ -20,7 +21,7 @@ var (
 		"1 for the state of each of a few joins, or for told once the next stage has it.",
 		[]string{"join", "state"}, nil)
 	partState = prometheus.NewDesc("join_part",
-		"1 for the state of each part of these joins: arrived, awaited, missing or wasted.",
+		"1 for the state of each part of these joins: arrived, awaited, failed, late, missing or wasted.",
 		[]string{"join", "part", "state"}, nil)
 	waitingFor = prometheus.NewDesc("join_waiting_for", "Joins that are waiting for a part.", []string{"part"}, nil)
 )
@@ -40,7 +41,7 @@ func collectParts(joins []barrier.Join, to chan<- prometheus.Metric) {
 			}
 		}
 	}
-	for _, j := range oldestAndNewest(joins) {
+	for _, j := range notable(joins, time.Now()) {
 		state := string(j.State)
 		if !j.Told.IsZero() {
 			state = "told"
@@ -56,12 +57,19 @@ func collectParts(joins []barrier.Join, to chan<- prometheus.Metric) {
 	}
 }
 
-// oldestAndNewest returns the joins that have waited longest, and fills up with the newest ones.
-func oldestAndNewest(joins []barrier.Join) (chosen []barrier.Join) {
+// notable returns the joins that have waited longest and the latest that a failed part has recently ended, and fills up
+// with the newest ones.
+func notable(joins []barrier.Join, now time.Time) (chosen []barrier.Join) {
 	taken := map[string]bool{}
 	for _, j := range joins {
 		if j.State == barrier.Waiting && len(chosen) < namedOldest {
 			chosen, taken[j.Name] = append(chosen, j), true
+		}
+	}
+	for _, j := range slices.Backward(joins) {
+		if endedWithFailure(j) && now.Sub(j.Ended) < recently {
+			chosen, taken[j.Name] = append(chosen, j), true
+			break
 		}
 	}
 	for _, j := range slices.Backward(joins) {
@@ -72,13 +80,21 @@ func oldestAndNewest(joins []barrier.Join) (chosen []barrier.Join) {
 	return chosen
 }
 
+func endedWithFailure(j barrier.Join) bool {
+	incomplete := j.State == barrier.Failed || j.State == barrier.Partial
+	return incomplete && len(j.Failures) > 0
+}
+
 func stateOfPart(j barrier.Join, part string) string {
-	_, arrived := j.Parts[part]
 	switch {
-	case arrived && j.State == barrier.Failed:
+	case j.Has(part) && j.State == barrier.Failed:
 		return "wasted"
-	case arrived:
+	case j.Has(part):
 		return "arrived"
+	case slices.Contains(j.LateParts, part):
+		return "late"
+	case j.Failures[part].Attempt > 0:
+		return "failed"
 	case j.State == barrier.Waiting:
 		return "awaited"
 	}

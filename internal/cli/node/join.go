@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/images/node/workqueue/job"
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/lib/itemlog"
 )
 
 func newJoinCommand(con *console.Console) *cobra.Command {
@@ -25,10 +26,13 @@ func newJoinCommand(con *console.Console) *cobra.Command {
 func newJoinBarrierCommand(con *console.Console) *cobra.Command {
 	o := join.Options{Journal: "/data/join.db"}
 	late := string(barrier.Wait)
-	cmd := service("barrier", "Hold joins until all their parts are there", func([]string) (server, error) {
-		o.Late, o.Log = barrier.Late(late), logger(con)
+	const short = "Hold joins until all their parts are there"
+	cmd := service("barrier [-- COMMAND...]", short, func(args []string) (server, error) {
+		o.Late, o.Command = barrier.Action(late), args
+		o.Log, o.Stderr, o.Items = logger(con), con.Stderr, itemlog.New(con.Stdout)
 		return join.New(o)
 	})
+	cmd.Args = cobra.ArbitraryArgs
 	flags := cmd.Flags()
 	flags.StringVar(&o.Journal, "journal", o.Journal, "file that stores all joins")
 	flags.StringSliceVar(&o.Parts, "parts", nil, "parts that a join needs, unless it lists its own")

@@ -1,9 +1,10 @@
-// Package barrier stores joins, to which several producers each contribute a part. A join ends once: when its last part
-// arrives, or when it has waited long enough. Everything that was acknowledged is on disk.
+// Package barrier stores joins, to which several producers each contribute a part. A join ends once, when a Decider
+// releases or abandons it. Everything that was acknowledged is on disk.
 //
 //	b, err := barrier.Open(barrier.Options{Path: "/data/join.db", Policy: barrier.Policy{Late: barrier.Wait}})
 //	name, err := b.Begin("", "lord", []string{"north", "south"})
 //	recorded, err := b.Add(name, "north", "12")
+//	err = b.Review(barrier.FollowPolicy)
 //	for _, j := range b.Untold() { ...; err = b.Told(j.Name) }
 package barrier
 
@@ -12,10 +13,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/ddsctl/ddsctl/images/node/journal"
+	"github.com/ddsctl/ddsctl/lib/itemlog"
 )
 
 // Reasons to reject a part or a join.
@@ -26,95 +29,6 @@ var (
 	ErrLate    = errors.New("the join was released without this part, or abandoned")
 )
 
-// State is the state of a join.
-type State string
-
-// The states. Only whole and partial joins are released.
-const (
-	Waiting State = "waiting" // waits for parts
-	Whole   State = "whole"
-	Partial State = "partial" // released without some of its parts
-	Failed  State = "failed"  // abandoned, and its parts discarded
-)
-
-// Late is what happens to a join that has waited long enough.
-type Late string
-
-// The choices. With Wait, there is no time limit.
-const (
-	Wait    Late = "wait"
-	Release Late = "release"
-	Fail    Late = "fail"
-)
-
-// Policy sets how long a join waits for its parts, and what happens then.
-type Policy struct {
-	Late     Late          `json:"late"`
-	Patience time.Duration `json:"patience"`
-}
-
-// Check returns an error if the policy is invalid.
-func (p Policy) Check() error {
-	if !slices.Contains([]Late{Wait, Release, Fail}, p.Late) {
-		return fmt.Errorf("late: it must be wait, release or fail, not %q", p.Late)
-	}
-	if p.Late != Wait && p.Patience <= 0 {
-		return fmt.Errorf("patience: set how long a join waits before the policy %q applies, for example 2s", p.Late)
-	}
-	return nil
-}
-
-// Join is a result to which several producers each contribute a part.
-type Join struct {
-	Name  string `json:"name"`
-	State State  `json:"state"`
-	// Data is passed to the producers.
-	Data string `json:"data,omitempty"`
-	// Needs are the names of the required parts. Parts are the results of those that have arrived, and Came their
-	// arrival times.
-	Needs []string             `json:"needs"`
-	Parts map[string]string    `json:"parts"`
-	Came  map[string]time.Time `json:"came"`
-	Began time.Time            `json:"began"`
-	Ended time.Time            `json:"ended,omitzero"`
-	// Policy is the policy at the time when the join was created, and Due the time when its patience ends.
-	Policy Policy    `json:"policy"`
-	Due    time.Time `json:"due,omitzero"`
-	// Told is when the next stage acknowledged the join.
-	Told time.Time `json:"told,omitzero"`
-
-	Sequence int `json:"sequence"` // the order in which they were created
-}
-
-// Missing returns the parts that have not arrived.
-func (j Join) Missing() []string {
-	missing := []string{}
-	for _, part := range j.Needs {
-		if _, there := j.Parts[part]; !there {
-			missing = append(missing, part)
-		}
-	}
-	return missing
-}
-
-// Idle returns the total time that parts have waited for others.
-func (j Join) Idle(now time.Time) time.Duration {
-	if !j.Ended.IsZero() {
-		now = j.Ended
-	}
-	idle := time.Duration(0)
-	for _, came := range j.Came {
-		idle += now.Sub(came)
-	}
-	return idle
-}
-
-// released reports whether the next stage must receive the join.
-func (j Join) released() bool { return j.State == Whole || j.State == Partial }
-
-// live reports whether the join still needs work.
-func (j Join) live() bool { return j.State == Waiting || j.released() && j.Told.IsZero() }
-
 // Options configures a Barrier.
 type Options struct {
 	// Path is the file of the journal.
@@ -124,12 +38,15 @@ type Options struct {
 	Most int
 	// Now returns the current time; nil means the system clock.
 	Now func() time.Time
+	// Items gets the events of each join; nil discards them.
+	Items *itemlog.Log
 }
 
 // Barrier stores joins. It is safe for concurrent use.
 type Barrier struct {
 	options Options
 	journal *journal.Journal[Join]
+	opened  time.Time
 
 	mu     sync.Mutex
 	policy Policy
@@ -148,12 +65,9 @@ func Open(o Options) (*Barrier, error) {
 		o.Now = time.Now
 	}
 	o.Most = cmp.Or(o.Most, 20_000)
-	b := &Barrier{options: o, policy: o.Policy, joins: map[string]Join{}, change: make(chan struct{})}
+	b := &Barrier{options: o, opened: o.Now(), policy: o.Policy, joins: map[string]Join{}, change: make(chan struct{})}
 	var err error
 	b.journal, err = journal.Open(o.Path, "join", func(j Join) string { return j.Name }, func(j Join) {
-		if !j.Due.IsZero() {
-			j.Due = o.Now().Add(j.Policy.Patience)
-		}
 		b.joins[j.Name] = j
 		if j.live() {
 			b.live = append(b.live, j.Name)
@@ -177,12 +91,22 @@ func (b *Barrier) write(j Join) error {
 	if _, known := b.joins[j.Name]; !known {
 		b.live = append(b.live, j.Name)
 	}
+	j.revision++
 	b.joins[j.Name] = j
 	if !j.live() {
 		b.live = slices.DeleteFunc(b.live, func(name string) bool { return name == j.Name })
 	}
 	close(b.change)
 	b.change = make(chan struct{})
+	return nil
+}
+
+// record writes a join, and logs the event that has changed it.
+func (b *Barrier) record(j Join, event, detail string) error {
+	if err := b.write(j); err != nil {
+		return err
+	}
+	b.options.Items.Note(j.Name, event, detail)
 	return nil
 }
 
@@ -193,7 +117,7 @@ func (b *Barrier) Changed() <-chan struct{} {
 	return b.change
 }
 
-// SetPolicy changes the policy for new joins, until the Barrier is closed.
+// SetPolicy changes the policy, until the Barrier is closed.
 func (b *Barrier) SetPolicy(p Policy) error {
 	if err := p.Check(); err != nil {
 		return err
@@ -204,7 +128,7 @@ func (b *Barrier) SetPolicy(p Policy) error {
 	return nil
 }
 
-// Policy returns the policy for new joins.
+// Policy returns the current policy.
 func (b *Barrier) Policy() Policy {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -218,8 +142,10 @@ func (b *Barrier) Begin(name, data string, needs []string) (string, error) {
 	if len(b.joins) >= b.options.Most {
 		return "", ErrFull
 	}
-	now := b.options.Now()
-	j := Join{Name: name, State: Waiting, Data: data, Needs: needs, Parts: map[string]string{}, Came: map[string]time.Time{}, Began: now, Policy: b.policy, Sequence: len(b.joins) + 1}
+	j := Join{
+		Name: name, State: Waiting, Data: data, Needs: needs, Began: b.options.Now(), Sequence: len(b.joins) + 1,
+		Parts: map[string]string{}, Came: map[string]time.Time{},
+	}
 	for n := j.Sequence; j.Name == ""; n++ {
 		if _, known := b.joins[fmt.Sprintf("join-%06d", n)]; !known {
 			j.Name = fmt.Sprintf("join-%06d", n)
@@ -228,10 +154,7 @@ func (b *Barrier) Begin(name, data string, needs []string) (string, error) {
 	if _, known := b.joins[j.Name]; known {
 		return "", ErrKnown
 	}
-	if b.policy.Late != Wait {
-		j.Due = now.Add(b.policy.Patience)
-	}
-	return j.Name, b.write(j)
+	return j.Name, b.record(j, "ordered", "needs "+strings.Join(needs, ", "))
 }
 
 // Add records a part. If the part has already arrived, the first one is kept, and Add returns false without an error:
@@ -245,7 +168,47 @@ func (b *Barrier) Add(name, part, result string) (recorded bool, err error) {
 	}
 
 	// The first result for a part wins, so duplicates do no harm.
-	if _, there := j.Parts[part]; there {
+	if j.Has(part) {
+		return false, nil
+	}
+	if j.State != Waiting {
+		return false, b.discard(j, part)
+	}
+
+	j = j.clone()
+	j.Parts[part] = result
+	j.Came[part] = b.options.Now()
+	return true, b.record(j, "arrived", part)
+}
+
+// discard records, once, that a part came too late. It returns ErrLate unless that fails.
+func (b *Barrier) discard(j Join, part string) error {
+	if slices.Contains(j.LateParts, part) {
+		return ErrLate
+	}
+
+	j = j.clone()
+	j.LateParts = append(j.LateParts, part)
+	if err := b.record(j, "late", part+" is discarded"); err != nil {
+		return err
+	}
+	return ErrLate
+}
+
+// AddFailure records a failed attempt. The part is then no longer owed, until a Decider retries it. Attempt 0 means the
+// current one. If the attempt is not the current one, or the part has arrived, AddFailure returns false without an
+// error: two producers may work on the same part.
+func (b *Barrier) AddFailure(name, part string, f Failure) (recorded bool, err error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	j, known := b.joins[name]
+	if !known || !slices.Contains(j.Needs, part) {
+		return false, ErrUnknown
+	}
+
+	current := j.Failures[part].Attempt + 1
+	f.Attempt, f.At = cmp.Or(f.Attempt, current), b.options.Now()
+	if j.Has(part) || j.suspended(part) || f.Attempt != current {
 		return false, nil
 	}
 	if j.State != Waiting {
@@ -253,72 +216,35 @@ func (b *Barrier) Add(name, part, result string) (recorded bool, err error) {
 	}
 
 	j = j.clone()
-	j.Parts[part] = result
-	j.Came[part] = b.options.Now()
-	if len(j.Parts) == len(j.Needs) { // the last part opens the barrier
-		j.State = Whole
-		j.Ended = b.options.Now()
-		j.Due = time.Time{}
-	}
-	return true, b.write(j)
+	j.Failures[part] = f
+	return true, b.record(j, "failed", fmt.Sprintf("%s, attempt %d: %s", part, f.Attempt, f.Reason))
 }
 
-// clone copies the join's maps, because callers may be reading those of the Join that they received.
-func (j Join) clone() Join {
-	parts, came := make(map[string]string, len(j.Needs)), make(map[string]time.Time, len(j.Needs))
-	for part, result := range j.Parts {
-		parts[part], came[part] = result, j.Came[part]
-	}
-	j.Parts, j.Came = parts, came
-	return j
-}
-
-// Expire ends the joins that have waited long enough, according to their policies. A join without any part is always
-// abandoned.
-func (b *Barrier) Expire() error {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	now := b.options.Now()
-	for _, name := range slices.Clone(b.live) {
-		j := b.joins[name]
-		if j.State != Waiting || j.Due.IsZero() || j.Due.After(now) {
-			continue
-		}
-
-		// The join has timed out.
-		j.Ended = now
-		j.Due = time.Time{}
-		j.State = Failed
-		if j.Policy.Late == Release && len(j.Parts) > 0 {
-			j.State = Partial
-		}
-		if err := b.write(j); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// Owed returns the first joins that wait for the part with that name.
+// Owed returns the joins whose part with that name needs a producer; most 0 means all. Those with the fewest failures
+// come first, so that retries do not hold up other joins, and among those the oldest.
 func (b *Barrier) Owed(part string, most int) []Join {
-	return b.find(most, func(j Join) bool {
-		_, there := j.Parts[part]
-		return j.State == Waiting && !there && slices.Contains(j.Needs, part)
+	owed := b.find(func(j Join) bool {
+		return j.State == Waiting && slices.Contains(j.Needs, part) && !j.Has(part) && !j.suspended(part)
 	})
+	slices.SortStableFunc(owed, func(one, other Join) int {
+		return cmp.Compare(one.Failures[part].Attempt, other.Failures[part].Attempt)
+	})
+	if most > 0 && len(owed) > most {
+		return owed[:most]
+	}
+	return owed
 }
 
 // Untold returns the released joins that the next stage has not acknowledged yet.
-func (b *Barrier) Untold(most int) []Join { return b.find(most, Join.released) }
+func (b *Barrier) Untold() []Join { return b.find(Join.released) }
 
-func (b *Barrier) find(most int, keep func(Join) bool) []Join {
+func (b *Barrier) find(keep func(Join) bool) []Join {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	found := []Join{}
 	for _, name := range b.live {
 		if j := b.joins[name]; keep(j) {
-			if found = append(found, j); len(found) == most {
-				break
-			}
+			found = append(found, j)
 		}
 	}
 	return found

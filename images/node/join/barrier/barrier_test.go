@@ -36,6 +36,7 @@ func add(t *testing.T, b *Barrier, part, result string) bool {
 	t.Helper()
 	recorded, err := b.Add("j", part, result)
 	require.NoError(t, err)
+	require.NoError(t, b.Review(FollowPolicy))
 	return recorded
 }
 
@@ -53,31 +54,31 @@ func TestAJoinIsReleasedWithItsLastPart(t *testing.T) {
 	require.False(t, add(t, b, "north", "2"), "the first result counts")
 	require.Empty(t, b.Owed("north", 5))
 	require.Len(t, b.Owed("south", 5), 1)
-	require.Empty(t, b.Untold(5))
+	require.Empty(t, b.Untold())
 	c.wait(time.Hour)
-	require.NoError(t, b.Expire())
+	require.NoError(t, b.Review(FollowPolicy))
 	require.Equal(t, Waiting, state(t, b), "there is no time limit")
 	require.True(t, add(t, b, "south", "3"))
-	require.Equal(t, map[string]string{"north": "1", "south": "3"}, b.Untold(5)[0].Parts)
-	require.Equal(t, time.Hour, b.Untold(5)[0].Idle(c.now))
+	require.Equal(t, map[string]string{"north": "1", "south": "3"}, b.Untold()[0].Parts)
+	require.Equal(t, time.Hour, b.Untold()[0].Idle(c.now))
 	require.NoError(t, b.Told("j"))
-	require.Empty(t, b.Untold(5))
+	require.Empty(t, b.Untold())
 }
 
 func TestWhatBecomesOfAJoinThatHasWaitedLongEnough(t *testing.T) {
-	for late, want := range map[Late]State{Release: Partial, Fail: Failed} {
+	for late, want := range map[Action]State{Release: Partial, Fail: Failed} {
 		b, c, _ := begin(t, Policy{Late: late, Patience: 2 * time.Second})
 		add(t, b, "north", "1")
 		c.wait(1999 * time.Millisecond)
-		require.NoError(t, b.Expire())
+		require.NoError(t, b.Review(FollowPolicy))
 		require.Equal(t, Waiting, state(t, b))
 		c.wait(time.Millisecond)
-		require.NoError(t, b.Expire())
+		require.NoError(t, b.Review(FollowPolicy))
 		require.Equal(t, want, state(t, b))
 		_, err := b.Add("j", "south", "1")
 		require.ErrorIs(t, err, ErrLate)
 		require.Equal(t, want, state(t, b), "a late part changes nothing")
-		require.Equal(t, late == Release, len(b.Untold(5)) == 1)
+		require.Equal(t, late == Release, len(b.Untold()) == 1)
 		require.Equal(t, late == Release, b.Told("j") == nil, "an abandoned join is never released")
 	}
 }
@@ -85,7 +86,7 @@ func TestWhatBecomesOfAJoinThatHasWaitedLongEnough(t *testing.T) {
 func TestAJoinOfWhichNothingCameIsGivenUp(t *testing.T) {
 	b, c, _ := begin(t, Policy{Late: Release, Patience: time.Second})
 	c.wait(time.Second)
-	require.NoError(t, b.Expire())
+	require.NoError(t, b.Review(FollowPolicy))
 	require.Equal(t, Failed, state(t, b))
 }
 
@@ -94,13 +95,51 @@ func TestPatienceBeginsAnewWhereTheBarrierWasAway(t *testing.T) {
 	add(t, b, "north", "1")
 	require.NoError(t, b.Close())
 	c.wait(time.Minute)
-	b = open(t, path, c, Policy{Late: Wait})
+	b = open(t, path, c, Policy{Late: Fail, Patience: 2 * time.Second})
 	defer b.Close()
-	require.NoError(t, b.Expire())
+	require.NoError(t, b.Review(FollowPolicy))
 	require.Equal(t, Waiting, state(t, b), "no part could arrive while the barrier was down")
 	c.wait(2 * time.Second)
-	require.NoError(t, b.Expire())
-	require.Equal(t, Failed, state(t, b), "the policy at its creation applies")
+	require.NoError(t, b.Review(FollowPolicy))
+	require.Equal(t, Failed, state(t, b))
+}
+
+func TestAFailedPartIsOwedOnlyAfterARetryAndAfterOtherJoins(t *testing.T) {
+	b, c, _ := begin(t, Policy{Late: Wait})
+	fail := func(attempt int) bool {
+		recorded, err := b.AddFailure("j", "north", Failure{Attempt: attempt})
+		require.NoError(t, err)
+		return recorded
+	}
+	_, err := b.Begin("later", "", []string{"north"})
+	require.NoError(t, err)
+
+	require.True(t, fail(1))
+	require.False(t, fail(0), "a second producer has made the same attempt")
+	require.Len(t, b.Owed("north", 0), 1)
+
+	c.wait(time.Second)
+	require.NoError(t, b.Review(FollowPolicy))
+	require.Equal(t, "later", b.Owed("north", 1)[0].Name)
+	require.Len(t, b.Owed("north", 0), 2)
+	require.False(t, fail(1), "that attempt is over")
+	require.True(t, fail(2))
+
+	require.True(t, add(t, b, "north", "1"), "the other producer has succeeded")
+	require.False(t, fail(3))
+	add(t, b, "south", "1")
+	require.Equal(t, Whole, state(t, b))
+}
+
+func TestADecisionAboutAJoinThatHasChangedMeanwhileIsDropped(t *testing.T) {
+	b, _, _ := begin(t, Policy{Late: Wait})
+
+	require.NoError(t, b.Review(func(Policy, []Question) ([]Decision, error) {
+		_, err := b.Add("j", "north", "1")
+		return []Decision{{Action: Fail}}, err
+	}))
+
+	require.Equal(t, Waiting, state(t, b))
 }
 
 func TestWhatIsNotTaken(t *testing.T) {
@@ -149,9 +188,9 @@ func TestNothingIsReleasedEarlyAndNothingIsForgotten(t *testing.T) {
 				}
 			case "wait":
 				c.wait(time.Second)
-				require.NoError(t, b.Expire())
 			case "tell":
-				for _, j := range b.Untold(1) {
+				untold := b.Untold()
+				for _, j := range untold[:min(1, len(untold))] {
 					require.False(t, told[j.Name], "released twice")
 					require.NoError(t, b.Told(j.Name))
 					told[j.Name] = true
@@ -162,6 +201,8 @@ func TestNothingIsReleasedEarlyAndNothingIsForgotten(t *testing.T) {
 			case "policy":
 				require.NoError(t, b.SetPolicy(rapid.SampledFrom(policies).Draw(t, "policy")))
 			}
+			require.NoError(t, b.Review(FollowPolicy))
+
 			all := b.Joins()
 			require.Len(t, all, began)
 			for _, j := range all {
@@ -172,7 +213,9 @@ func TestNothingIsReleasedEarlyAndNothingIsForgotten(t *testing.T) {
 				case Whole:
 					require.Len(t, j.Parts, 3)
 				case Partial, Failed:
-					require.NotEqual(t, Wait, j.Policy.Late)
+					if _, over := ended[j.Name]; !over {
+						require.NotEqual(t, Wait, b.Policy().Late)
+					}
 					require.GreaterOrEqual(t, j.Ended.Sub(j.Began), 3*time.Second)
 				default:
 					require.Less(t, len(j.Parts), 3)

@@ -1,5 +1,5 @@
 // Package producer produces one part of each join. It asks the barrier which joins need the part, does the work, and
-// delivers the result. It keeps no state, so a restarted producer simply asks again.
+// delivers the result or reports the failure. It keeps no state, so a restarted producer simply asks again.
 //
 //	p, err := producer.New(producer.Options{Barrier: "http://join:8080", Part: "north", Do: job.Program{Command: command}})
 //	err = p.Serve(ctx, listener)
@@ -76,80 +76,98 @@ func (p *Producer) Serve(ctx context.Context, listener net.Listener) error {
 	return api.Serve(ctx, listener, p.Handler(), p.work)
 }
 
-// pause is the pause after a failed attempt, or if the barrier does not respond.
+// maxListSize limits the barrier's description of a join, which has its data and all parts that have arrived.
+const maxListSize = 64 << 20
+
+// pause is the pause after a request to the barrier has failed.
 const pause = 200 * time.Millisecond
 
 func (p *Producer) work(ctx context.Context) {
 	defer p.client.CloseIdleConnections()
-	failed := ""
-	for attempt := 1; ctx.Err() == nil; {
-		name, err := p.next(ctx, attempt)
-		if err == nil {
-			attempt = 1
-			continue
+	for ctx.Err() == nil {
+		if err := p.next(ctx); err != nil && ctx.Err() == nil {
+			p.options.Log.Warn("a request to the barrier failed", "error", err)
+			_ = stoppable.Sleep(ctx, pause)
 		}
-		if ctx.Err() != nil {
-			return
-		}
-		p.options.Log.Warn("attempt failed", "join", name, "error", err)
-		attempt++
-		if name != failed {
-			attempt, failed = 2, name
-		}
-		_ = stoppable.Sleep(ctx, pause)
 	}
 }
 
-// next produces the part for the join that has waited longest for it, and returns the name of that join. If no join
-// needs the part, it asks again.
-func (p *Producer) next(ctx context.Context, attempt int) (string, error) {
-	text, err := api.Ask(ctx, p.client, http.MethodGet, p.options.Barrier+"/joins?limit=1&wait=5s&missing="+url.QueryEscape(p.options.Part), 2*api.MaxDataSize)
+// next works on the first join that the barrier lists for the part, if it lists one within a few seconds.
+func (p *Producer) next(ctx context.Context) error {
+	list := p.options.Barrier + "/joins?limit=1&wait=5s&missing=" + url.QueryEscape(p.options.Part)
+	text, err := api.Ask(ctx, p.client, http.MethodGet, list, maxListSize)
 	if err != nil {
-		return "", err
+		return err
 	}
 	var owed struct {
 		Joins []struct {
-			Join string `json:"join"`
-			Data string `json:"data"`
+			Join    string `json:"join"`
+			Data    string `json:"data"`
+			Retries int    `json:"retries"`
 		} `json:"joins"`
 	}
 	if err := json.Unmarshal(text, &owed); err != nil || len(owed.Joins) == 0 {
-		return "", err
+		return err
 	}
+
 	first := owed.Joins[0]
+	attempt := job.Job{Item: first.Join, Data: first.Data, Attempt: first.Retries + 1}
 	working, cancel := context.WithTimeout(ctx, p.options.Timeout)
 	defer cancel()
-	result, err := p.options.Do.Do(working, job.Job{Item: first.Join, Data: first.Data, Attempt: attempt})
-	if err != nil {
-		p.parts.WithLabelValues("failed").Inc()
-		return first.Join, err
+	result, err := p.options.Do.Do(working, attempt)
+	switch {
+	case ctx.Err() != nil: // the producer is stopping, which is no failure of the part
+		return nil
+	case err != nil:
+		return p.report(ctx, attempt, err)
 	}
-	return first.Join, p.hand(ctx, first.Join, result)
+
+	outcome, err := p.put(ctx, p.address(first.Join, "parts"), result)
+	if err == nil {
+		p.parts.WithLabelValues(outcome).Inc()
+	}
+	return err
 }
 
-// hand delivers a part. It is not an error if the join has ended without it, because nothing is left to do.
-func (p *Producer) hand(ctx context.Context, name, result string) error {
-	address := p.options.Barrier + "/joins/" + url.PathEscape(name) + "/parts/" + url.PathEscape(p.options.Part)
-	request, err := http.NewRequestWithContext(ctx, http.MethodPut, address, strings.NewReader(result))
+// report tells the barrier that an attempt has failed. The barrier decides whether there will be another.
+func (p *Producer) report(ctx context.Context, attempt job.Job, failure error) error {
+	p.parts.WithLabelValues("failed").Inc()
+	p.options.Log.Warn("attempt failed", "join", attempt.Item, "attempt", attempt.Attempt, "error", failure)
+
+	query := fmt.Sprintf("?attempt=%d&permanent=%t", attempt.Attempt, job.Final(failure))
+	reason := fmt.Sprintf("%.1000s", failure.Error()) // the barrier refuses a large body
+	_, err := p.put(ctx, p.address(attempt.Item, "failures")+query, reason)
+	return err
+}
+
+// address returns the URL of the producer's part in one of a join's collections: parts or failures.
+func (p *Producer) address(name, collection string) string {
+	part := url.PathEscape(p.options.Part)
+	return p.options.Barrier + "/joins/" + url.PathEscape(name) + "/" + collection + "/" + part
+}
+
+// put sends a result or a failure, and returns its outcome. It is not an error if the join has ended, because nothing
+// is left to do.
+func (p *Producer) put(ctx context.Context, address, body string) (string, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodPut, address, strings.NewReader(body))
 	if err != nil {
-		return err
+		return "", err
 	}
 	answer, err := p.client.Do(request)
 	if err != nil {
-		return err
+		return "", err
 	}
 	defer func() { _ = answer.Body.Close() }()
 	said, err := io.ReadAll(io.LimitReader(answer.Body, api.MaxDataSize))
 	if err != nil {
-		return err
+		return "", err
 	}
 
 	outcome, err := outcomeOf(answer, said)
 	if err != nil {
-		return fmt.Errorf("%s %w", address, err)
+		return "", fmt.Errorf("%s %w", address, err)
 	}
-	p.parts.WithLabelValues(outcome).Inc()
-	return nil
+	return outcome, nil
 }
 
 // outcomeOf returns what the barrier has done with a part.
