@@ -113,7 +113,7 @@ var cured = map[string]string{
 	"etcd-locks.experiment-process-pause":     "stale writes",
 	"faas-2fa.experiment-lost-responses":      "sent twice",
 	"image-pipeline.experiment-dead-shard":    "oldest image",
-	"image-pipeline.experiment-outage":        "uncounted",
+	"image-pipeline.experiment-outage":        "deleted early",
 	"join-barrier.experiment-late-part":       "partial reports",
 	"join-barrier.experiment-straggler":       "waiting reports",
 	"kafka-pubsub.experiment-dead-broker":     "unacknowledged for",

@@ -37,7 +37,7 @@ x-worker: &worker
   mem_limit: 256m
 
 services:
-  # Copies the workers' program into a volume and exits. The image with Tesseract does not contain ddsctl.
+  # Copies ddsctl into a volume and exits. The images with Tesseract and with Python do not contain it.
   program:
     <<: *hardened
     image: ddsctl/node
@@ -70,13 +70,18 @@ services:
     volumes: [journal:/data]
   copier: {<<: *worker, entrypoint: [/program/ddsctl, node, workqueue, worker, --, sh, /etc/lab/copy.sh]}
 
-  # Holds each image until it is both blurred and counted. Only then does it go to finish.
+  # Holds each image until release.py lets it go to finish.
   join:
     <<: *hardened
-    image: ddsctl/node
+    image: ddsctl/python
+    # The entrypoint appends the program that decides, so that the command has only the barrier's settings.
+    entrypoint: [sh, -c, 'exec /ddsctl "$$@" -- python3 -m barrier_server /app/release.py', sh]
     command: [node, join, barrier, --next, "http://finish:8080/work"]
     ports: ["127.0.0.1:21262:8080"]
-    volumes: [joins:/data]
+    configs: [{source: release, target: /app/release.py}]
+    volumes: ["program:/program:ro", "joins:/data"]
+    depends_on: {program: {condition: service_completed_successfully}}
+    mem_limit: 160m
 
   # The first path: a worker made of two stages.
   blurred:
@@ -116,6 +121,7 @@ configs:
   find: {file: ./find.sh}
   blur: {file: ./blur.sh}
   count: {file: ./count.sh}
+  release: {file: ./release.py}
   finish: {file: ./finish.sh}
   total: {file: ./total.sh}
   alone: {file: ./alone.sh}

@@ -137,6 +137,14 @@ try:
     run: curl -s http://127.0.0.1:21263/result | tr '\n' ' '
     about: the number of cars per town
 
+items:
+  title: images
+  from: [queue, join]
+  note: finished means that the copier is done; released, that all paths are
+  send:
+    - {label: an image, node: source, run: [/ddsctl, node, fetch, --method, POST, --body, street-3, "http://127.0.0.1:8080/api/v1/items?name={name}"]}
+    - {label: an image that does not exist, node: source, run: [/ddsctl, node, fetch, --method, POST, --body, nothing, "http://127.0.0.1:8080/api/v1/items?name={name}"]}
+
 variants:
   timer:
     about: each original is deleted after five seconds at the latest, even if its cars are then missing from the total
@@ -156,11 +164,16 @@ outcome:
       bad_if: "> 4s"
       bad: "an image has waited {value}"
       good: no image is held up
-    - name: uncounted
+    - name: deleted early
       value: "increase(stat:join_partial{node=join})"
       unit: images
       bad_if: "> 0"
-      bad: "{value} {image was|images were} deleted uncounted"
+      bad: "{value} {image was|images were} deleted too early"
+    - name: abandoned in 10 s
+      value: "stat:join_recently_failed{node=join}"
+      unit: images
+      bad_if: "> 0"
+      bad: "{value} {image was|images were} abandoned"
 
 views:
   - name: pictures
@@ -171,11 +184,16 @@ views:
       - {value: "stat:join_state > 0", row: "{join}", key: 1 copy, part: done}
       - {value: "stat:join_part{part=blurred, state=arrived} > 0", row: "{join}", key: 2 blur, part: done}
       - {value: "stat:join_part{part=blurred, state=awaited} > 0", row: "{join}", key: 2 blur, part: "not blurred"}
+      - {value: "stat:join_part{part=blurred, state=failed} > 0", row: "{join}", key: 2 blur, part: blur failed}
+      - {value: "stat:join_part{part=blurred, state=missing|late|wasted} > 0", row: "{join}", key: 2 blur, part: left out}
       - {value: "stat:join_part{part=counted-*, state=arrived} > 0", row: "{join}", key: 3 count, part: done}
       - {value: "stat:join_part{part=counted-*, state=awaited} > 0", row: "{join}", key: 3 count, part: "no {part}"}
+      - {value: "stat:join_part{part=counted-*, state=failed} > 0", row: "{join}", key: 3 count, part: count failed}
+      - {value: "stat:join_part{part=counted-*, state=missing|late|wasted} > 0", row: "{join}", key: 3 count, part: left out}
       - {value: "stat:join_state{state=told} > 0", row: "{join}", key: 4 join, part: done}
-    tones: {done: good, "*": warn}
-    note: oldest waiting and newest images
+      - {value: "stat:join_state{state=failed} > 0", row: "{join}", key: 4 join, part: abandoned}
+    tones: {done: good, "* failed": bad, abandoned: bad, "not *": warn, "no *": warn, left out: warn}
+    note: oldest waiting, last failed and newest images
 
 lesson:
   - exercise: original
@@ -217,6 +235,13 @@ lesson:
       - {text: the total is the same as on a single machine, prints: 'equal: [1-9]\d* cars'}
       - {text: no plate is left in the blurred images, prints: '[1-9]\d* pictures blurred, 0 plates left'}
       - {text: all originals are deleted, prints: '; 0 originals left'}
+  - show: Change the decision
+    code: A failed part
+    view: pictures
+    nodes: [blurred, blur, join]
+    claims:
+      - {text: an image waits although its blur has failed, prints: '(?m)^\S+ +waiting .*\(attempt \d+\) stage blur'}
+      - {text: no image waits after the stage is back, prints: '(?m)^settled +true$'}
   - exercise: how-well
     question: One plate in seven has mud on a digit. How many are read correctly?
     quantity: plates that are read correctly
