@@ -36,6 +36,7 @@ var additions = []struct {
 	{4, []string{"kafka-pubsub"}, []string{"when-to-commit"}},
 	{5, []string{"etcd-locks"}, []string{"release-it"}},
 	{5, []string{"video-thumbnailer"}, []string{"hung-job"}},
+	{5, []string{"join-barrier"}, []string{"retry"}},
 }
 
 // Migrated returns a loaded assignment in today's edition: what its whole labs have got since then is left out.

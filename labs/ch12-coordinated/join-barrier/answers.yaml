@@ -88,3 +88,37 @@ backup:
 
     MapReduce does this only for the last parts of a job, which it starts a second time on other machines. These backup tasks cost only
     a few percent more work. It must be safe to produce a part twice, with the same result both times.
+
+retry:
+  solution:
+    about: A failed part is retried after half a second, unless its failure is permanent or its third.
+    edits:
+      - &retry
+        file: release.py
+        old: |2
+              if join.failures and policy.late != "release":
+                  return ABANDON  # the report cannot become complete
+        new: |2
+              for failure in join.failures:
+                  if failure.permanent or failure.attempts >= 3:
+                      if policy.late != "release":
+                          return ABANDON  # the report cannot become complete
+                  elif failure.seconds >= 0.5:
+                      failure.retry()
+  wrong:
+    - about: it retries without a pause
+      edits: [*retry, {file: release.py, old: "elif failure.seconds >= 0.5:", new: "else:"}]
+      fails: after a pause
+    - about: it retries for ever
+      edits: [*retry, {file: release.py, old: " or failure.attempts >= 3", new: ""}]
+      fails: gives up
+    - about: a report with a failed part ignores the timeout
+      edits: [*retry, {file: release.py, old: 'if policy.late == "wait" or', new: 'if join.failures or policy.late == "wait" or'}]
+      fails: gives up
+  explanation: |
+    A straggler is silent, so the barrier needs a timeout to notice it. A failed part is reported, so the barrier can act at once. A
+    *transient* failure, such as a full disk, may pass, and a retry then saves the work of the other three producers. A permanent failure
+    comes from the order itself, and each retry only takes time from other orders.
+
+    The limit matters because a producer cannot always tell which kind of failure it has. MapReduce and Spark also retry a task a few times,
+    and then fail the whole job.

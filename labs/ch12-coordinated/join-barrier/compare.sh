@@ -6,7 +6,7 @@ set -eu
 	awk -F '[ :,"]+' '{ sum = 0; for (i = 3; i <= NF; i += 2) sum += $i; print $1, sum }' | sort | uniq -c > /tmp/sums
 right=0 wrong=0
 while read -r reports word sum; do
-	whole=$(grep --count --ignore-case --word-regexp "$word" /corpus/kjv.txt)
+	whole=$(grep --count --ignore-case --word-regexp "$word" /corpus/kjv.txt || [ $? -eq 1 ])
 	if [ "$sum" -eq "$whole" ]; then
 		right=$((right + reports))
 	else

@@ -24,13 +24,13 @@ x-quarter: &quarter
     - {source: compare, target: /etc/lab/compare.sh}
     - {source: order, target: /etc/lab/order.sh}
   volumes: ["program:/program:ro", "corpus:/corpus:ro"]
-  tmpfs: [/tmp]
+  tmpfs: ["/tmp:size=8m"] # small, so that a fault can fill it
   depends_on:
     program: {condition: service_completed_successfully}
     corpus: {condition: service_completed_successfully}
 
 services:
-  # Copies the producers' program into a volume and exits. The image with the text does not contain ddsctl.
+  # Copies ddsctl into a volume and exits. The images with the text and with Python do not contain it.
   program:
     <<: *hardened
     image: ddsctl/node
@@ -43,14 +43,22 @@ services:
     image: ddsctl/corpus
     volumes: [corpus:/corpus]
 
-  # --late sets what happens to a join that has waited too long (wait, release or fail), and --patience sets how long that is.
+  # Stores the parts, and asks release.py what to do with each waiting join. --late and --patience are the policy that release.py gets:
+  # what happens to a join that has waited too long (wait, release or fail), and how long that is.
   join:
     <<: *hardened
-    image: ddsctl/node
+    image: ddsctl/python
+    # The entrypoint appends the program that decides, so that the command has only the barrier's settings.
+    entrypoint: [sh, -c, 'exec /ddsctl "$$@" -- python3 -m barrier_server /app/release.py', sh]
     command: [node, join, barrier, --parts, "quarter-1,quarter-2,quarter-3,quarter-4", --late, wait, --next, "http://reports:8080/reports"]
     ports: ["127.0.0.1:21250:8080"]
-    # On disk, so that the barrier still knows every join after a restart.
-    volumes: [journal:/data]
+    configs:
+      - {source: release, target: /app/release.py}
+      - {source: checks, target: /app/checks.py}
+    # The journal is on disk, so that the barrier still knows every join after a restart.
+    volumes: ["program:/program:ro", "journal:/data"]
+    depends_on: {program: {condition: service_completed_successfully}}
+    mem_limit: 160m
 
   # Each producer counts in a quarter of the text.
   quarter-1: {<<: *quarter, entrypoint: [/program/ddsctl, node, join, producer, --part, quarter-1, --, sh, /etc/lab/count.sh]}
@@ -69,6 +77,8 @@ services:
     ports: ["127.0.0.1:21251:8080"]
 
 configs:
+  release: {file: ./release.py}
+  checks: {file: ./checks.py}
   count: {file: ./count.sh}
   compare: {file: ./compare.sh}
   order: {file: ./order.sh}

@@ -109,6 +109,17 @@ try:
   - label: order a report
     run: ddsctl lab exec quarter-1 sh /etc/lab/order.sh txt | grep -E '^(state|parts|missing|seconds) '
     about: count the verses with the word bread; waits up to eight seconds
+  - label: make one part fail
+    run: ddsctl fault inject disk quarter-2 --path /tmp
+    about: the disk of quarter-2 is full, so it reports a failure for each order
+
+items:
+  title: reports
+  from: [join]
+  send:
+    - {label: an order, node: join, run: [/ddsctl, node, fetch, --method, POST, --body, bread, "http://127.0.0.1:8080/joins?name={name}"]}
+    - {label: one part fails twice, node: join, run: [/ddsctl, node, fetch, --method, POST, --body, flaky, "http://127.0.0.1:8080/joins?name={name}"]}
+    - {label: one part fails permanently, node: join, run: [/ddsctl, node, fetch, --method, POST, --body, garbled, "http://127.0.0.1:8080/joins?name={name}"]}
 
 variants:
   backup:
@@ -131,8 +142,8 @@ outcome:
       bad_if: "> 0"
       bad: "{value} {report lacks|reports lack} a part"
       good: no report lacks a part
-    - name: abandoned
-      value: "increase(stat:join_failed{node=join})"
+    - name: abandoned in 10 s
+      value: &abandoned "stat:join_recently_failed{node=join}"
       unit: reports
       bad_if: "> 0"
       bad: "{value} {report was|reports were} abandoned"
@@ -146,9 +157,11 @@ views:
       - {value: "stat:join_part{state=arrived} > 0", row: "{join}", key: "{part}", part: arrived}
       - {value: "stat:join_part{state=wasted} > 0", row: "{join}", key: "{part}", part: discarded}
       - {value: "stat:join_part{state=awaited} > 0", row: "{join}", key: "{part}", part: "no {part}"}
-      - {value: "stat:join_part{state=missing} > 0", row: "{join}", key: "{part}", part: timed out}
-    tones: {arrived: good, "no *": warn, timed out: bad, discarded: idle}
-    note: oldest waiting and newest reports
+      - {value: "stat:join_part{state=missing} > 0", row: "{join}", key: "{part}", part: left out}
+      - {value: "stat:join_part{state=late} > 0", row: "{join}", key: "{part}", part: too late}
+      - {value: "stat:join_part{state=failed} > 0", row: "{join}", key: "{part}", part: "{part} failed"}
+    tones: {arrived: good, "no *": warn, left out: bad, too late: warn, "* failed": bad, discarded: idle}
+    note: oldest waiting, last failed and newest reports
   - name: waste
     title: abandoned reports and wasted work
     widget: levels
@@ -157,9 +170,12 @@ views:
     unit: reports
     series:
       - {value: "stat:join_waiting", row: waiting reports, part: waiting}
-      - {value: "stat:join_failed", row: abandoned reports, part: lost}
-      - {value: "stat:join_wasted_parts", row: discarded parts, part: lost, unit: parts}
+      - {value: *abandoned, row: abandoned in 10 s, part: lost}
+      - {value: "stat:join_failed_attempts", row: failed attempts, part: lost, unit: attempts}
+      - {value: "stat:join_late_parts", row: late parts, part: lost, unit: parts}
+      - {value: "stat:join_discarded_parts", row: discarded parts, part: lost, unit: parts}
     tones: {waiting: warn, lost: bad}
+    note: the last three are totals; discarded parts include the late ones
   - name: pile
     title: waiting reports by missing part
     widget: levels
@@ -214,14 +230,14 @@ lesson:
     quantity: abandoned reports and wasted work
     conclusion_if: [abandoned reports > 0, "finished parts, thrown away > 0"]
     readings:
-      - {label: abandoned reports, value: "stat:join_failed", unit: reports}
-      - {label: "finished parts, thrown away", value: "stat:join_wasted_parts", unit: parts}
+      - {label: abandoned reports, value: "stat:join_recently_failed", unit: reports}
+      - {label: "finished parts, thrown away", value: "stat:join_discarded_parts", unit: parts}
     view: waste
     claims:
       - {text: the report has failed, prints: '(?m)^state +failed$'}
       - {text: only the part of quarter-3 was missing, prints: '(?m)^missing +quarter-3$'}
     moment:
-      when: ["stat:join_wasted_parts > 5", "stat:join_failed > 1"]
+      when: ["stat:join_discarded_parts > 5", "stat:join_recently_failed > 1"]
       window: 1s
       mark: discarded parts
       text: The barrier has given up on the late reports, and thrown away the parts that had arrived.
@@ -240,6 +256,22 @@ lesson:
   - exercise: backup
     experiment: straggler
     conclusion: "A backup task delivers the part of the frozen producer. Partial results only end the waiting: no report is complete."
+  - show: A part fails
+    code: A failed part
+    view: parts
+    needs: [*patient]
+    quantity: a bad order, and the next one
+    readings:
+      - {label: the bad order, match: '(?m)^state +(failed)$'}
+      - {label: quarter-2 reports, match: '(?m)^failures +quarter-2 .*: (.*)$'}
+      - {label: the next order, match: '(?m)^state +(whole)$'}
+    conclusion: The producer reports its failure and moves on, so one bad order holds up no other report.
+    claims:
+      - {text: the bad order was abandoned, prints: '(?m)^state +failed$'}
+      - {text: quarter-2 has reported why, prints: '(?m)^failures +quarter-2 .*unreadable'}
+      - {text: the next report is whole, prints: '(?s)unreadable.*\nstate +whole\n'}
+  - exercise: retry
+    view: parts
 
 answers: answers.yaml
 exercises:
@@ -322,7 +354,7 @@ exercises:
       Give the barrier a *timeout* of at most five seconds. After that, it must release
       a *partial result*: a report that lists what is missing. But a part that is only about a second late must still get in.
 
-      `curl --request PUT 'http://127.0.0.1:21250/policy?late=...&patience=...'` changes the barrier's behaviour for all new joins. `late` is
+      `curl --request PUT 'http://127.0.0.1:21250/policy?late=...&patience=...'` changes the barrier's policy for all joins. `late` is
       `wait`, `release` or `fail`, and `patience` is the timeout, such as `30s`. The check orders three reports: while all producers are
       running, while `quarter-3` is slow, and while it is frozen.
     do:
@@ -408,3 +440,47 @@ exercises:
       - text: The barrier records each part once, no matter which producer sends it. Which other producer could send the part of `quarter-3`?
       - text: "Use `deploy: {replicas: 2}`."
         cost: 1
+
+  - id: retry
+    title: Give a failed part another chance
+    points: 3
+    text: |
+      `release.py` gives up on a part at its first failure, although a second attempt often succeeds. Make a copy of the lab (`ddsctl lab init join-barrier ./my-join-barrier`),
+      change `decide` in `release.py`, and apply the change (`ddsctl lab apply ./my-join-barrier`). The top of the file lists what you can use.
+
+      1. **Retry** a failed part, so that it gets up to three attempts in all. Let between 0.5 s and 2 s pass after each failure. Do not sleep, because
+         all reports share this function.
+      2. **Give up** on a part after its third failure, or at once if the failure is permanent. Then do what the page does now: abandon the
+         report immediately, unless the policy is `release`.
+      3. **Keep the timeout.** It must work as before, even while a part is being retried.
+    edit:
+      files: [release.py]
+      all: true
+      checks:
+        - text: a part that fails once or twice is retried after a pause
+          simulated: true
+          command: {node: join, run: [python3, /app/checks.py, retries], timeout: 45s}
+        - text: the barrier gives up after three failures, or after a permanent one
+          simulated: true
+          command: {node: join, run: [python3, /app/checks.py, giving-up], timeout: 45s}
+        - text: the timeout works as before
+          simulated: true
+          command: {node: join, run: [python3, /app/checks.py, timeout], timeout: 45s}
+        - text: in the running lab, a report is complete although one of its parts fails twice
+          steps: [*patient]
+          command: {<<: *ordered, run: [sh, /etc/lab/order.sh, "", flaky], match: '"state":"whole".*attempt 2'}
+    hints:
+      - text: "Loop over `join.failures`. For each one, there are three cases: give up, call `failure.retry()`, or do nothing until a later call."
+      - text: Do not return `WAIT` from that loop. Another part may have failed too, and the lines below the loop still have to check the timeout.
+      - text: |
+          Replace the `if` about `join.failures` and its `return` with:
+
+          ```python
+          for failure in join.failures:
+              if failure.permanent or failure.attempts >= 3:
+                  if policy.late != "release":
+                      return ABANDON
+              elif failure.seconds >= 0.5:
+                  failure.retry()
+          ```
+        cost: 2
