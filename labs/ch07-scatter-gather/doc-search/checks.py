@@ -8,10 +8,12 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import harness  # only in the lab: ddsctl lab exec doc-search root python3 /app/checks.py
-import plumbing
-from client import Cancellation
-from leaves import Query
-from plumbing import Result, Search
+import search_words
+from search_calls import Budget, Exchange
+from search_connections import Cancel, Receive
+from search_loop import loop
+from search_meter import Meter
+from search_words import Result, Search
 
 PROGRAM = Path(__file__).with_name("root.py")
 WORDS = ["light", "darkness", "day", "night", "water", "wine", "bread", "oil"]
@@ -36,23 +38,27 @@ class Case:
     slow: dict[str, float] = field(default_factory=dict)  # the time of a lookup, by the name of its leaf or its word
 
 
-@dataclass
+@dataclass(eq=False)
 class ScriptedLeaf:
     name: str
     case: Case
     asked: list[str] = field(default_factory=list)
     suspended: bool = False
 
-    def get(self, path: str, trace: str, cancellation: Cancellation) -> bytes:
+    def note_failure(self) -> None:
+        pass
+
+    def get(self, path: str, trace: str, receive: Receive) -> Cancel:
         word = path.partition("=")[2]
         if word not in self.case.words:
             harness.fail(f"{self.case.story}: the root looked up {word!r}, which is not a word of the query")
         self.asked.append(word)
-        time.sleep(self.case.slow.get(self.name) or self.case.slow.get(word, LOOKUP))
+        delay = self.case.slow.get(self.name) or self.case.slow.get(word, LOOKUP)
 
         verses = verses_with(word)
         gaps = [verse - before for before, verse in zip([0, *verses], verses, strict=False)]
-        return bytes([len(verses), *(number for gap in gaps for number in (gap, 1))])
+        postings = bytes([len(verses), *(number for gap in gaps for number in (gap, 1))])
+        return loop().call_later(delay, receive, postings).cancel
 
 
 @dataclass
@@ -69,14 +75,14 @@ Judge = Callable[[Case, Outcome], str]  # returns the mistake, or ""
 def play(search: Search, case: Case) -> Outcome:
     harness.case(case.story)
     leaves = [ScriptedLeaf(f"leaf-{number}", case) for number in range(1, case.leaves + 1)]
-    query = Query(leaves)
+    exchange = Exchange(Meter(), Budget())
 
     began, really_began = time.monotonic(), real_clock()
-    result = search(list(case.words), query.leaves)
+    result = search(list(case.words), search_words.replicas(exchange, leaves))
     seconds, stalled = time.monotonic() - began, real_clock() - really_began > STALL
 
-    query.close()
-    time.sleep(10)  # until the scripted leaves have finished
+    exchange.close()
+    time.sleep(10)  # until the program's own threads have finished
     return Outcome(result, seconds, leaves, stalled)
 
 
@@ -171,7 +177,7 @@ def serve(search: Search) -> None:
 
 
 check = harness.choose(parallel, deadline, hedging)
-plumbing.serve = serve
+search_words.serve = serve
 harness.watch(PROGRAM)
 harness.run()
 harness.fail(f"{PROGRAM.name} ended without calling serve")

@@ -41,9 +41,6 @@ services:
     ports: ["127.0.0.1:20700:8080"]
     configs:
       - {source: root, target: /app/root.py}
-      - {source: plumbing, target: /app/plumbing.py}
-      - {source: leaves, target: /app/leaves.py}
-      - {source: client, target: /app/client.py}
       - {source: checks, target: /app/checks.py}
     # The name of a stopped container does not resolve. With ndots:1 the engine's DNS reports that at once instead of asking the host's name
     # servers.
@@ -55,14 +52,11 @@ services:
       leaf-3: {condition: service_started}
       leaf-4: {condition: service_started}
     mem_limit: 128m
-    pids_limit: 1000 # a thread for each connection and each lookup
+    pids_limit: 1000 # a thread for each client's connection
 
 configs:
   leaf: {file: ./leaf.yaml}
   root: {file: ./root.py}
-  plumbing: {file: ./plumbing.py}
-  leaves: {file: ./leaves.py}
-  client: {file: ./client.py}
   checks: {file: ./checks.py}
 
 volumes:

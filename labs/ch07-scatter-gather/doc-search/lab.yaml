@@ -310,10 +310,13 @@ exercises:
       checks:
         - text: the root looks up all words at once, on different leaves
           command: {node: root, run: [python3, /app/checks.py, parallel], timeout: 45s}
+          simulated: true
         - text: after 1 s, it returns the lists that have arrived
           command: {node: root, run: [python3, /app/checks.py, deadline], timeout: 45s}
+          simulated: true
         - text: it hedges late lookups, and no others
           command: {node: root, run: [python3, /app/checks.py, hedging], timeout: 45s}
+          simulated: true
         - text: while leaf-4 is 300 ms late, nine out of ten queries take less than 300 ms
           steps:
             - inject: [delay, "root->leaf-4", --delay, 300ms]

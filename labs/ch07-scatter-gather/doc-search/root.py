@@ -13,8 +13,7 @@ A lookup is a standard Future. If its leaf fails, it asks another.
 
 from concurrent.futures import wait
 
-from leaves import Leaf, Postings
-from plumbing import Result, serve
+from search_words import Leaf, Postings, Result, serve
 
 
 def fetch(words: list[str], leaves: list[Leaf]) -> dict[str, Postings]:
