@@ -47,17 +47,20 @@ copies:
     variant: replicated
   wrong:
     - about: partial answers become errors
-      edits: [{file: root.yaml, old: "partial: serve", new: "partial: refuse"}]
-      fails: with leaf-1 dead
+      edits: [{file: root.py, old: "if not found:", new: "if missing:"}]
+      fails: whichever leaf is dead
     - about: the root avoids the leaves that the check kills
-      edits: [{file: root.yaml, old: "leaf-1:8080, leaf-2:8080, leaf-3:8080,", new: "leaf-2:8080,"}]
-      fails: still divided
+      edits: [{file: root.py, old: "[leaves[shard]]", new: "[leaves[shard | 1]]"}]
+      fails: some of the shards
     - about: every leaf holds everything
-      edits: [{file: root.yaml, old: "copies: 1", new: "copies: 4"}]
-      fails: only a part
+      edits: [{file: root.py, old: "[leaves[shard]]", new: "leaves"}]
+      fails: some of the shards
+    - about: the last shard gets no replica
+      edits: [{file: root.py, old: "[leaves[shard]]", new: "leaves[shard : shard + 2]"}]
+      fails: whichever leaf is dead
   explanation: |
-    The *replication factor*, the number of copies of each shard, is now two: each leaf holds its own shard and its predecessor's. As long as no two
-    neighbours are dead, some leaf has every shard. This doubles the memory (see `leaf_held` in the leaves' metrics), and the leaf that steps in has
+    The *replication factor*, the number of copies of each shard, is now two. If each leaf holds its own shard and its predecessor's, every shard is
+    available as long as no two neighbours are dead. This doubles the memory (see `leaf_held` in the leaves' metrics), and the leaf that steps in has
     twice the work. At full load, it may be the next one to fail.
 
     A leaf can replace only the leaves whose data it also holds. In `doc-search`, every leaf can replace every other, because each one

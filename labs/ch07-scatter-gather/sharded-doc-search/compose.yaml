@@ -34,11 +34,14 @@ services:
 
   root:
     <<: *hardened
-    image: ddsctl/node
-    command: [node, search, root]
+    image: ddsctl/python
+    command: [python3, /app/root.py]
+    environment:
+      LEAVES: leaf-1:8080 leaf-2:8080 leaf-3:8080 leaf-4:8080
     ports: ["127.0.0.1:20710:8080"]
     configs:
-      - {source: root, target: /etc/search/root.yaml}
+      - {source: root, target: /app/root.py}
+      - {source: checks, target: /app/checks.py}
     # The name of a stopped container does not resolve. With ndots:1 the engine's DNS reports that at once instead of asking the host's name
     # servers.
     dns_opt: ["ndots:1"]
@@ -48,11 +51,13 @@ services:
       leaf-2: {condition: service_started}
       leaf-3: {condition: service_started}
       leaf-4: {condition: service_started}
-    mem_limit: 128m
+    mem_limit: 256m
+    pids_limit: 1000 # a thread for each client's connection
 
 configs:
   leaf: {file: ./leaf.yaml}
-  root: {file: ./root.yaml}
+  root: {file: ./root.py}
+  checks: {file: ./checks.py}
 
 volumes:
   corpus: {}

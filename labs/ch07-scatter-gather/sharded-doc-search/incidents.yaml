@@ -4,11 +4,11 @@ changes:
   - node: root
     text: Do not wait so long for a leaf
     edits:
-      - {file: root.yaml, old: "deadline: 600ms", new: "deadline: 400ms"}
+      - {file: root.py, old: "DEADLINE = 0.6", new: "DEADLINE = 0.4"}
   - node: root
     text: Suspend a failing leaf sooner
     edits:
-      - {file: root.yaml, old: "suspend_after: 5", new: "suspend_after: 3"}
+      - {file: root.py, old: "SUSPEND_AFTER = 5", new: "SUSPEND_AFTER = 3"}
   - node: corpus
     text: Lower the memory limit
     edits:

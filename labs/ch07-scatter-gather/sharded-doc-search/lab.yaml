@@ -94,7 +94,7 @@ try:
 variants:
   by-word:
     about: the index is partitioned by term, not by document
-    files: {root.yaml: root-by-word.yaml}
+    files: {root.py: root_by_word.py}
     views:
       - name: parts
         title: responses by term shard
@@ -109,10 +109,10 @@ variants:
         tones: {missing: bad, complete: good, partial: bad, failed: bad}
   replicated:
     about: two leaves hold each shard
-    files: {root.yaml: root-replicated.yaml}
+    files: {root.py: root_replicated.py}
   hedged:
     about: the root may repeat a late request, but each shard is still on one leaf
-    files: {root.yaml: root-hedged.yaml}
+    files: {root.py: root_hedged.py}
 
 outcome:
   figures:
@@ -265,7 +265,7 @@ exercises:
         - {key: c, text: "each query fails after two seconds, the client's timeout"}
         - {key: d, text: "only a small delay: the other leaves answer for leaf-2"}
     hints:
-      - text: Read `ddsctl lab show sharded-doc-search root.yaml`. What does the root do when the deadline has passed? And when that happens again and again?
+      - text: Read `ddsctl lab show sharded-doc-search root.py`. What does the root do when the deadline has passed? And when that happens again and again?
       - text: "Try it: `ddsctl fault inject pause leaf-2 --for 10s`, then `ddsctl traffic show`"
         cost: 1
 
@@ -304,15 +304,20 @@ exercises:
     points: 3
     needs: [missing]
     text: |
-      Make a copy of the lab (`ddsctl lab init sharded-doc-search ./my-sharded-doc-search`). Change its `root.yaml` so that the results stay complete
-      when a leaf dies, and apply it (`ddsctl lab apply ./my-sharded-doc-search`).
+      Make a copy of the lab (`ddsctl lab init sharded-doc-search ./my-sharded-doc-search`). The function `place` in its `root.py` decides which
+      leaves hold each shard. Change it so that the results stay complete when any one leaf dies, and apply the change (`ddsctl lab apply ./my-sharded-doc-search`).
 
       The documents must stay divided among all four leaves: suppose that no leaf has room for all of them. The check kills two leaves, one at a time.
     edit:
       all: true
-      files: [root.yaml]
-      settings: [copies, deadline, partial, suspend_after, hedge]
+      files: [root.py]
       checks:
+        - text: every leaf holds some of the shards, but not all
+          command: {node: root, run: [python3, /app/checks.py, divided], timeout: 45s}
+          simulated: true
+        - text: whichever leaf is dead, the root finds every shard
+          command: {node: root, run: [python3, /app/checks.py, failover], timeout: 45s}
+          simulated: true
         - text: the documents are still divided among four leaves
           figure: leaves that a query asks
           command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/search?q=the&limit=0"], match: '"asked":([0-9]+)', number: {min: 4}}
@@ -340,6 +345,6 @@ exercises:
           within: 12s
           weight: 2
     hints:
-      - text: Change one number in `root.yaml`.
-      - text: "With `copies: 2`, two leaves hold each quarter, and the root asks the second one if the first one fails."
+      - text: If `place` returns two leaves, both hold the shard, and the root asks the second one if the first one fails. Mind the last shard.
+      - text: "`return [leaves[shard], leaves[(shard + 1) % len(leaves)]]`"
         cost: 2
