@@ -29,12 +29,14 @@ hedge:
     variant: hedged
   wrong:
     - about: the second leaf is asked when the query is slow already
-      edits: [{file: root.yaml, old: "{after: 0s", new: "{after: 450ms"}]
+      edits: [{file: root.py, old: "HEDGE_AFTER = None", new: "HEDGE_AFTER = 0.45"}]
+      fails: a single slow leaf
+    - about: fast answers use up the budget
+      variant: eager
       fails: fewer than one query in five
-    - about: fast answers use up the budget, and a short deadline cuts off the slow ones
-      edits:
-        - {file: root.yaml, old: "{after: 0s", new: "{after: 1ms"}
-        - {file: root.yaml, old: "deadline: 3s", new: "deadline: 350ms"}
+    - about: a short deadline cuts off the slow answers
+      variant: eager
+      edits: [{file: root.py, old: "DEADLINE = 3.0", new: "DEADLINE = 0.35"}]
       fails: does not give up
   explanation: |
     A shard is now slow only if both of its leaves are slow: one time in ten thousand. With fifty shards, 1 - (1 - 0.0001)^50 of the queries are slow:
@@ -42,7 +44,7 @@ hedge:
     helps only against delays that are independent of each other.
 
     It costs one extra request per slow response, so one in a hundred, and a few more at moments when nothing was really slow. Asking both leaves from
-    the start would also save the time `after`, and double the number of requests.
+    the start would also save the time `HEDGE_AFTER`, and double the number of requests.
 
 fewer:
   solution:

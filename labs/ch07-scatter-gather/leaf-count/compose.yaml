@@ -31,19 +31,25 @@ services:
 
   root:
     <<: *hardened
-    image: ddsctl/node
-    command: [node, search, root]
+    image: ddsctl/python
+    command: [python3, /app/root.py]
+    environment:
+      LEAVES: leaf:8080 # this name resolves to the addresses of all leaf containers
+      FAN_OUTS: 1 2 5 10 20 # a query can ask for fewer leaves (?leaves=5), among which the documents are divided as well
     ports: ["127.0.0.1:20720:8080"]
     configs:
-      - {source: root, target: /etc/search/root.yaml}
+      - {source: root, target: /app/root.py}
+      - {source: checks, target: /app/checks.py}
     dns_opt: ["ndots:1"]
     dns_search: ["."]
     depends_on: {leaf: {condition: service_started}}
-    mem_limit: 128m
+    mem_limit: 256m
+    pids_limit: 1000 # a thread for each client's connection
 
 configs:
   leaf: {file: ./leaf.yaml}
-  root: {file: ./root.yaml}
+  root: {file: ./root.py}
+  checks: {file: ./checks.py}
 
 volumes:
   corpus: {}

@@ -112,10 +112,10 @@ try:
 variants:
   hedged:
     about: the root asks a second leaf if the first takes more than 150 ms
-    files: {root.yaml: root-hedged.yaml}
+    files: {root.py: root_hedged.py}
   eager:
     about: the root asks a second leaf after 1 ms, as long as its budget lasts
-    files: {root.yaml: root-eager.yaml}
+    files: {root.py: root_eager.py}
   five-leaves:
     about: each query goes to five leaves, which search ten times as many verses
     workloads:
@@ -251,17 +251,23 @@ exercises:
     points: 3
     needs: [fifty]
     text: |
-      Each shard of the documents is held by two leaves. Make a copy of the lab (`ddsctl lab init leaf-count ./my-leaf-count`) and change `root.yaml`:
+      Each shard of the documents is held by two leaves. Make a copy of the lab (`ddsctl lab init leaf-count ./my-leaf-count`) and change `root.py`:
       if the first leaf takes much longer than usual, the root should send a *hedged request*, a duplicate, to the second one. Apply your copy with
       `ddsctl lab apply ./my-leaf-count`.
 
-      Keep the fifty leaves as slow as they are, and the `deadline` at one second or more. Fewer than one query in five may take more than 400 ms, and this must
+      Keep the fifty leaves as slow as they are, and `DEADLINE` at one second or more. Fewer than one query in five may take more than 400 ms, and this must
       cost fewer than fifteen extra requests per hundred.
     edit:
       all: true
-      files: [root.yaml]
-      settings: [hedge, deadline]
+      files: [root.py]
       checks:
+        # A count of partial answers in the live lab would blame the learner for a busy machine.
+        - text: the root does not give up on slow parts before a second has passed
+          command: {node: root, run: [python3, /app/checks.py, patience], timeout: 45s}
+          simulated: true
+        - text: a single slow leaf no longer makes a query slow
+          command: {node: root, run: [python3, /app/checks.py, hedging], timeout: 45s}
+          simulated: true
         - text: the root asks a second leaf if the first one takes long
           figure: hedged requests
           command: {node: root, run: [/ddsctl, node, fetch, "http://127.0.0.1:8080/metrics"], match: '(?m)^search_hedges_total (\S+)$', number: {min: 1}}
@@ -272,9 +278,6 @@ exercises:
           within: 4s
         - text: the leaves are as slow as before
           file: {path: leaf.yaml, match: '^slow: \{share: 0\.01, least: 500ms, mean: 200ms\}'}
-        # A count of partial answers would blame the learner for a busy machine.
-        - text: the root does not give up on slow parts before a second has passed
-          file: {path: root.yaml, match: '^deadline:\s*["'']?(\d{1,3}ms|0?\.\d+s)', absent: true}
         - text: fewer than one query in five is slow
           expect: slower{workload=readers,than=400ms} < 20%
           window: 8s
@@ -285,10 +288,10 @@ exercises:
           expect: avg(stat:search_extra_load{node=root}) < 0.15
           window: 3s
     hints:
-      - text: Look at `hedge` in `root.yaml`. Most responses arrive after 10 ms, the slow ones after 500 ms or more. After how many milliseconds is a response late?
+      - text: Look at `HEDGE_AFTER` in `root.py`. Most responses arrive after 10 ms, the slow ones after 500 ms or more. After what time is a response late?
       - text: If you choose a time that is too short, every hiccup of the machine causes an extra request until the budget is used up. If it is too long, the query is already slow.
         cost: 1
-      - text: "`hedge: {after: 150ms, budget: 0.1}`"
+      - text: "`HEDGE_AFTER = 0.15`"
         cost: 2
 
   - id: fewer
