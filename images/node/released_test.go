@@ -34,7 +34,6 @@ import (
 	"github.com/ddsctl/ddsctl/images/node/records"
 	"github.com/ddsctl/ddsctl/images/node/reduce"
 	"github.com/ddsctl/ddsctl/images/node/search/leaf"
-	"github.com/ddsctl/ddsctl/images/node/search/root"
 	"github.com/ddsctl/ddsctl/images/node/servicebroker"
 	"github.com/ddsctl/ddsctl/images/node/tally"
 	"github.com/ddsctl/ddsctl/images/node/tier"
@@ -88,7 +87,6 @@ func services(t *testing.T) map[string]http.Handler {
 		"records":            new(records.Service).Handler(),
 		"reduce":             new(reduce.Coordinator).Handler(),
 		"search/leaf":        new(leaf.Leaf).Handler(),
-		"search/root":        new(root.Root).Handler(),
 		"servicebroker":      new(servicebroker.Broker).Handler("test"),
 		"tally":              new(tally.Tally).Handler(),
 		"tier":               new(tier.Server).Handler(),
@@ -107,6 +105,7 @@ func services(t *testing.T) map[string]http.Handler {
 var removedServices = []string{
 	"cacheaside",
 	"kafka/stage",
+	"search/root",
 }
 
 // variable is a part of a route that the client chooses, for example {name}.

@@ -153,6 +153,7 @@ var removedRoles = []string{
 	"node events merger",
 	"node events sharder",
 	"node events splitter",
+	"node search root",
 }
 
 // removedFlags lists the released flags of roles that were removed when the last lab stopped using them.

@@ -71,7 +71,7 @@ lab's questions, because they contain the answers. --all shows them at once.`,
 		Example: `  ddsctl lab show sharded-redis
   ddsctl lab show sharded-redis -o json     services, links, workloads, exercises
   ddsctl lab show sharded-redis twemproxy.yml
-  ddsctl lab show leaf-count images/node/search/root/gather.go`,
+  ddsctl lab show retry-storm images/node/tier/tier.go`,
 		Args: command.Positional(cobra.MaximumNArgs(2)),
 		ValidArgsFunction: func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			list, directive := command.CompleteSources(cmd, args, word)

@@ -4,16 +4,15 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/images/node/search/leaf"
-	"github.com/ddsctl/ddsctl/images/node/search/root"
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
 )
 
 func newSearchCommand(con *console.Console) *cobra.Command {
-	return command.Group("search", "Run document search as a tree: leaves with parts of an index, and a root that queries them",
-		`Runs document search as a tree. Each leaf holds a part of an inverted index. The
-root queries the leaves and combines their results.`,
-		newSearchLeafCommand(con), newSearchRootCommand(con))
+	return command.Group("search", "Run the leaves of a document search",
+		`Runs the leaves of a document search. Each leaf holds a part of an inverted
+index. The root that queries them is a Python program in the lab's folder.`,
+		newSearchLeafCommand(con))
 }
 
 func newSearchLeafCommand(con *console.Console) *cobra.Command {
@@ -34,19 +33,5 @@ func newSearchLeafCommand(con *console.Console) *cobra.Command {
 	flags.StringVar(&o.Corpus, "corpus", "/corpus/kjv.txt", "file with all documents, one per line: title, space, text")
 	flags.StringVar(&config, "config", "", "YAML file with its response times")
 	flags.Uint64Var(&o.Seed, "seed", 1, "random seed that, together with the name, determines which responses are slow")
-	return cmd
-}
-
-func newSearchRootCommand(con *console.Console) *cobra.Command {
-	config := "/etc/search/root.yaml"
-	cmd := service("root", "Run the root, which divides the documents among the leaves and combines their results", func([]string) (server, error) {
-		c, err := root.ReadConfig(config)
-		if err != nil {
-			return nil, err
-		}
-		return root.New(root.Options{Config: c, Log: logger(con)})
-	})
-	flags := cmd.Flags()
-	flags.StringVar(&config, "config", config, "YAML file with the addresses of the leaves and how to query them")
 	return cmd
 }

@@ -36,16 +36,6 @@ func same(a, b []Shard) bool {
 	return !slices.ContainsFunc(a, in(b)) && !slices.ContainsFunc(b, in(a))
 }
 
-// Join returns the union of two Holdings.
-func (h Holding) Join(other Holding) Holding {
-	join := func(a, b []Shard) []Shard {
-		all := slices.Concat(a, b)
-		slices.SortFunc(all, func(a, b Shard) int { return cmp.Or(cmp.Compare(a.Of, b.Of), cmp.Compare(a.Number, b.Number)) })
-		return slices.Compact(all)
-	}
-	return Holding{Documents: join(h.Documents, other.Documents), Words: join(h.Words, other.Words)}
-}
-
 // ErrNotHeld means that the index does not hold the requested part.
 var ErrNotHeld = errors.New("this part of the index is not held here")
 
@@ -169,18 +159,6 @@ func Best(all Postings, limit int) Postings {
 		return cmp.Or(-cmp.Compare(a.Count, b.Count), cmp.Compare(a.Document, b.Document))
 	})
 	return all[:min(len(all), max(0, limit))]
-}
-
-// Merge combines the results of parts that have no documents in common.
-func Merge(parts []Found, limit int) Found {
-	all := Found{Hits: []Hit{}}
-	for _, p := range parts {
-		all.Total += p.Total
-		all.Hits = append(all.Hits, p.Hits...)
-	}
-	slices.SortFunc(all.Hits, func(a, b Hit) int { return cmp.Or(-cmp.Compare(a.Score, b.Score), cmp.Compare(a.Number, b.Number)) })
-	all.Hits = all.Hits[:min(len(all.Hits), max(0, limit))]
-	return all
 }
 
 // Word returns all documents of the corpus that contain a word. The index must hold the word's shard, or all documents.

@@ -1,6 +1,7 @@
 package index
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -122,11 +123,9 @@ func TestShardsAreWrittenAndRead(t *testing.T) {
 	}
 }
 
-func TestHoldingsAreJoinedAndCompared(t *testing.T) {
+func TestHoldingsAreCompared(t *testing.T) {
 	a := Holding{Documents: []Shard{{0, 2}, {1, 4}}}
 	b := Holding{Documents: []Shard{{1, 4}, {0, 1}}, Words: []Shard{{2, 3}}}
-	require.Equal(t, Holding{Documents: []Shard{{0, 1}, {0, 2}, {1, 4}}, Words: []Shard{{2, 3}}}, a.Join(b))
-	require.True(t, a.Join(b).Equal(b.Join(a)))
 	require.False(t, a.Equal(b))
 	require.True(t, a.Equal(Holding{Documents: []Shard{{1, 4}, {0, 2}}}))
 }
@@ -143,6 +142,21 @@ func texts(t *rapid.T) string {
 
 func question(t *rapid.T) []string {
 	return rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"light", "god", "the", "earth", "day", "night", "nowhere"}), 1, 4, rapid.ID[string]).Draw(t, "words")
+}
+
+// merge combines the results of parts that have no documents in common, as a root does.
+func merge(parts []Found, limit int) Found {
+	all := Found{Hits: []Hit{}}
+	for _, p := range parts {
+		all.Total += p.Total
+		all.Hits = append(all.Hits, p.Hits...)
+	}
+
+	slices.SortFunc(all.Hits, func(a, b Hit) int {
+		return cmp.Or(-cmp.Compare(a.Score, b.Score), cmp.Compare(a.Number, b.Number))
+	})
+	all.Hits = all.Hits[:min(len(all.Hits), limit)]
+	return all
 }
 
 // slow searches by reading all documents.
@@ -162,7 +176,7 @@ func slow(c Corpus, words []string, limit int) Found {
 			found = append(found, Found{1, []Hit{{d, score}}})
 		}
 	}
-	return Merge(found, limit)
+	return merge(found, limit)
 }
 
 func TestAnIndexFindsWhatReadingEverythingFinds(t *testing.T) {
@@ -187,7 +201,7 @@ func TestPartsByDocumentFindTogetherWhatTheWholeFinds(t *testing.T) {
 			parts[n], err = Build(c, Holding{Documents: []Shard{part}}).Search(words, part, limit)
 			require.NoError(t, err)
 		}
-		require.Equal(t, slow(c, words, limit), Merge(parts, limit))
+		require.Equal(t, slow(c, words, limit), merge(parts, limit))
 	})
 }
 
@@ -205,9 +219,7 @@ func TestPartsByWordGiveListsWhoseIntersectionIsWhatTheWholeFinds(t *testing.T) 
 					continue
 				}
 				require.NoError(t, err)
-				sent, err := Decode(list.Encode())
-				require.NoError(t, err)
-				lists = append(lists, sent)
+				lists = append(lists, list)
 			}
 		}
 		all := Intersect(lists...)
@@ -240,58 +252,13 @@ func TestTheShardsOfADivisionShareAllDocuments(t *testing.T) {
 			least, most = min(least, r.To-r.From), max(most, r.To-r.From)
 		}
 		require.Equal(t, uint32(all), next)
-		if all > 0 {
-			d := uint32(rapid.IntRange(0, all-1).Draw(t, "document"))
-			require.True(t, Shard{ShardOfDocument(d, all, of), of}.Documents(all).Has(d))
-		}
 		require.LessOrEqual(t, most-least, uint32(1))
 	})
 }
 
-func TestPostingsComeThroughAsTheyWere(t *testing.T) {
-	property.Check(t, func(t *rapid.T) {
-		documents := rapid.SliceOfNDistinct(rapid.Uint32(), 0, 50, rapid.ID[uint32]).Draw(t, "documents")
-		slices.Sort(documents)
-		list := Postings{}
-		for _, d := range documents {
-			list = append(list, Posting{d, rapid.Uint32Min(1).Draw(t, "count")})
-		}
-		got, err := Decode(list.Encode())
-		require.NoError(t, err)
-		require.Equal(t, list, got)
-		if len(list) > 0 {
-			_, err = Decode(list.Encode()[:len(list.Encode())-1])
-			require.Error(t, err, "broken off")
-		}
-		_, err = Decode(append(list.Encode(), 0))
-		require.Error(t, err, "too long")
-	})
-}
-
-func TestListsThatCannotBeAreRefused(t *testing.T) {
-	for name, data := range map[string][]byte{
-		"nothing": {}, "a count that is too large": {0xff, 0xff, 0x03}, "a document twice": {2, 5, 1, 0, 1}, "a word that is not there": {1, 5, 0},
-	} {
-		_, err := Decode(data)
-		require.Error(t, err, name)
-	}
-}
-
-func FuzzDecode(f *testing.F) {
-	f.Add(Postings{{1, 2}, {300, 1}}.Encode())
-	f.Add([]byte{2, 5, 1, 0, 1})
-	f.Fuzz(func(t *testing.T, data []byte) {
-		list, err := Decode(data)
-		if err != nil {
-			return
-		}
-		again, err := Decode(list.Encode())
-		require.NoError(t, err)
-		require.Equal(t, list, again)
-		for i := 1; i < len(list); i++ {
-			require.Less(t, list[i-1].Document, list[i].Document)
-		}
-	})
+func TestPostingsAreEncodedAsTheirLengthAndTheirGaps(t *testing.T) {
+	require.Equal(t, []byte{0}, Postings{}.Encode())
+	require.Equal(t, []byte{2, 1, 2, 0xab, 0x02, 1}, Postings{{1, 2}, {300, 1}}.Encode())
 }
 
 func TestIntersectionKeepsWhatIsInAllListsAndItsOperands(t *testing.T) {

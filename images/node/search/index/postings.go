@@ -2,8 +2,6 @@ package index
 
 import (
 	"encoding/binary"
-	"errors"
-	"fmt"
 	"slices"
 	"sort"
 )
@@ -71,46 +69,4 @@ func (p Postings) Encode() []byte {
 		last = one.Document
 	}
 	return out
-}
-
-// Decode decodes the output of Encode. It returns an error for anything that Encode cannot produce: numbers that do not
-// increase, a count of 0, or extra bytes.
-func Decode(data []byte) (Postings, error) {
-	next := func(most uint64) (uint32, error) {
-		v, n := binary.Uvarint(data)
-		if n <= 0 || v > most {
-			return 0, errors.New("postings: truncated, or an invalid number")
-		}
-		data = data[n:]
-		return uint32(v), nil
-	}
-	const largest = 1<<32 - 1
-	count, err := next(uint64(len(data))) // an upper bound, because each posting takes at least two bytes
-	if err != nil {
-		return nil, err
-	}
-	list := make(Postings, 0, count)
-	last := uint64(0)
-	for i := range count {
-		gap, err := next(largest - last)
-		if err != nil {
-			return nil, err
-		}
-		if gap == 0 && i > 0 {
-			return nil, fmt.Errorf("postings: document %d appears twice", last)
-		}
-		often, err := next(largest)
-		if err != nil {
-			return nil, err
-		}
-		if often == 0 {
-			return nil, errors.New("postings: a document has the count 0")
-		}
-		last += uint64(gap)
-		list = append(list, Posting{uint32(last), often})
-	}
-	if len(data) > 0 {
-		return nil, fmt.Errorf("postings: %d extra bytes", len(data))
-	}
-	return list, nil
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"hash/fnv"
 	"slices"
-	"sort"
 	"strconv"
 	"strings"
 )
@@ -55,12 +54,6 @@ func (s Shard) Documents(all int) Range {
 		From: uint32(uint64(s.Number) * uint64(all) / uint64(s.Of)),
 		To:   uint32(uint64(s.Number+1) * uint64(all) / uint64(s.Of)),
 	}
-}
-
-// ShardOfDocument returns the number of the shard that contains a document, given the total numbers of documents and
-// shards.
-func ShardOfDocument(document uint32, all, of int) int {
-	return sort.Search(of-1, func(n int) bool { return document < Shard{n, of}.Documents(all).To })
 }
 
 // Word reports whether the shard contains the word.

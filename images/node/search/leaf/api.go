@@ -123,7 +123,7 @@ func (l *Leaf) search(w http.ResponseWriter, r *http.Request) {
 		l.refuse(w, http.StatusBadRequest, err)
 		return
 	}
-	limit, err := Limit(q)
+	limit, err := limitOf(q)
 	if err != nil {
 		l.refuse(w, http.StatusBadRequest, err)
 		return
@@ -147,8 +147,8 @@ func shard(q url.Values) (index.Shard, error) {
 	return index.ParseShard(q.Get("shard"))
 }
 
-// Limit returns how many hits a query requests with ?limit=N: from 0 to 100; the default is 10.
-func Limit(q url.Values) (int, error) {
+// limitOf returns how many hits a query requests with ?limit=N: from 0 to 100; the default is 10.
+func limitOf(q url.Values) (int, error) {
 	text := q.Get("limit")
 	if text == "" {
 		return limitDefault, nil

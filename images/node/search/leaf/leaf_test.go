@@ -83,9 +83,8 @@ func TestALeafAnswersForThePartThatItWasToldToHold(t *testing.T) {
 	require.Equal(t, 200, code)
 	code, text = ask(t, "GET", url+"/postings?word=god", "")
 	require.Equal(t, 200, code)
-	list, err := index.Decode([]byte(text))
-	require.NoError(t, err)
-	require.Len(t, list, 4)
+	require.Len(t, text, 1+4*2, "the length, and four postings of two bytes")
+	require.EqualValues(t, 4, text[0])
 	code, _ = ask(t, "GET", url+"/documents?number=0", "")
 	require.Equal(t, 409, code, "the leaf holds words but no texts")
 
