@@ -215,6 +215,10 @@ Request faults:
   - FuzzUnselectedBytesPassUnchanged
   - TestAfterTheWireIsKilledTheLinkWorks
 
+Simulated checks:
+  - TestAContainerHasTheFilesOfItsNodeButNoneOfItsRights
+  - TestANodeWithAMountOutsideTheLabOrWithABuildGetsNoContainer
+  - TestTheReplicasShareOneContainerThatIsRemovedAfterAnInterruption
 The check of shared folders:
   - TestTheCheckOfSharedFoldersCanOnlyRead
 Temporary helpers:
