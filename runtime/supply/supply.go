@@ -236,7 +236,7 @@ const (
 func (s *Supply) List(ctx context.Context) ([]Own, error) {
 	list := make([]Own, 0, 16)
 	for _, ref := range s.refs() {
-		own, err := s.own(ctx, ref)
+		own, err := s.Describe(ctx, ref)
 		if err != nil {
 			return nil, err
 		}
@@ -262,7 +262,8 @@ func (s *Supply) All() []Request {
 	return list
 }
 
-func (s *Supply) own(ctx context.Context, ref string) (Own, error) {
+// Describe returns the state of an image. Only ddsctl's own images can be stale.
+func (s *Supply) Describe(ctx context.Context, ref string) (Own, error) {
 	own := Own{Name: ref, Ref: ref, State: OwnAbsent}
 	want := ""
 	if name, ok := images.Own(ref); ok {

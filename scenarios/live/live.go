@@ -357,13 +357,8 @@ func (l *Lab) Exec(ctx context.Context, node string, spec engine.ExecSpec) (int,
 // streams go to output, without secrets, unless output is a check.SelfFiltering.
 func (l *Lab) Run(ctx context.Context, node string, command []string, user string, output io.Writer) (int, error) {
 	secrets := l.Secrets(ctx)
-	if judged, ok := output.(check.SelfFiltering); ok {
-		judged.Use(secrets)
-	} else if output != nil {
-		lines := redact.NewWriter(output, secrets.Values)
-		defer lines.Close()
-		output = lines
-	}
+	output, done := check.Filtered(output, secrets)
+	defer done()
 
 	code, err := l.Exec(ctx, node, engine.ExecSpec{Command: command, User: user, Stdout: output, Stderr: output})
 	return code, secrets.Error(err)

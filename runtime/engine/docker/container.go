@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"path"
 	"strings"
 	"time"
@@ -49,12 +50,24 @@ func (c *Client) CreateContainer(ctx context.Context, spec engine.ContainerSpec)
 	return id, nil
 }
 
+// labelTemporary marks a container that the engine removes when it ends.
+const labelTemporary = "ddsctl.temporary"
+
+// CreateTemporaryContainer is like CreateContainer, but the engine removes the container when it ends.
+func (c *Client) CreateTemporaryContainer(ctx context.Context, spec engine.ContainerSpec) (string, error) {
+	labels := map[string]string{labelTemporary: "true"}
+	maps.Copy(labels, spec.Labels)
+	spec.Labels = labels
+	return c.CreateContainer(ctx, spec)
+}
+
 // create creates a container with its networks and some more mounts, but does not copy its files.
 func (c *Client) create(ctx context.Context, spec engine.ContainerSpec, more []mount.Mount) (string, error) {
 	options, rest, err := createOptions(spec)
 	if err == nil {
 		options.Config.Env = append(c.containerProxies(spec), options.Config.Env...)
 		options.HostConfig.Mounts = append(options.HostConfig.Mounts, more...)
+		options.HostConfig.AutoRemove = spec.Labels[labelTemporary] != ""
 		err = checkVersion(spec, c.api.ClientVersion())
 	}
 	if err != nil {

@@ -49,6 +49,18 @@ type SelfFiltering interface {
 	Use(secrets *redact.Filter)
 }
 
+// Filtered returns the writer for the output of a command, which keeps secrets from w. Call done when the command has
+// ended. w may be nil.
+func Filtered(w io.Writer, secrets *redact.Filter) (output io.Writer, done func()) {
+	if judged, ok := w.(SelfFiltering); ok {
+		judged.Use(secrets)
+	} else if w != nil {
+		lines := redact.NewWriter(w, secrets.Values)
+		return lines, func() { _ = lines.Close() }
+	}
+	return w, func() {}
+}
+
 // head keeps the first MaxOutput bytes.
 type head struct {
 	secrets *redact.Filter
