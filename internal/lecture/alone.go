@@ -11,8 +11,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/learn/course"
+	"github.com/ddsctl/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/internal/learn/review"
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
 	"github.com/ddsctl/ddsctl/internal/workspace"
@@ -25,16 +25,22 @@ const maxTyped = 30 // bytes of a prediction
 
 var errOnlyRecorded = errors.New("this is a recording: that key needs a live lab")
 
-// Study lets one learner work through embedded recordings, beginning with that of a lab. It uses no engine and no
-// network, and stores no progress, so a recorded measurement never counts for a grade. It returns the lab to continue
-// with, or "" if the learner's path has none left. looksBack reports whether they go on to its last screen.
-func Study(ctx context.Context, con *console.Console, slug string) (next string, looksBack bool, err error) {
+// Study lets one learner work through embedded recordings, beginning with that of a lab. It uses no network, and an
+// engine only for the simulated checks of a task. It stores no progress, so nothing counts for a grade. It returns the
+// lab to continue with, or "" if the learner's path has none left. looksBack reports whether they go on to its last
+// screen.
+func Study(ctx context.Context, ws *workspace.Workspace, slug string) (next string, looksBack bool, err error) {
 	for slug != "" {
 		l, err := newRecordedLesson(ctx, slug, time.Now)
 		if err != nil {
 			return "", false, err
 		}
-		if err := l.present(ctx, con); err != nil || !l.finished {
+		quiet := *ws
+		quiet.Console = ws.Muted() // messages would overwrite the slide
+		l.practice = &practice{env: labenv.Of(&quiet)}
+		err = l.present(ctx, ws.Console)
+		l.practice.stop()
+		if err != nil || !l.finished {
 			return slug, false, err
 		}
 		if err := l.rememberWatched(slug); err != nil || !l.movesOn {

@@ -22,6 +22,7 @@ const (
 	questionMenu
 	extraMenu // the demonstrations and solutions
 	farewell
+	ownSolution // the learner's own attempt at a task
 )
 
 const (
@@ -45,6 +46,7 @@ const (
 )
 
 func (l *lecture) coverWith(c cover) {
+	l.practice.stop()
 	l.cover = c
 	l.pastEnd = l.pastEnd && c == farewell
 	l.coverPage = 0
@@ -130,6 +132,8 @@ func (l *lecture) coverBody() slide.Block {
 		return slide.Text(commonKeys + lecturersKeys)
 	case l.cover == details:
 		return l.item().details()
+	case l.cover == ownSolution:
+		return l.practice.body(l.item())
 	case l.cover == questionMenu:
 		return l.menu("**Questions**")
 	case l.cover == extraMenu:

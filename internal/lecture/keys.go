@@ -57,6 +57,7 @@ func (l *lecture) actions(ctx context.Context) (all actions) {
 	case uncovered:
 		l.offerSteps(ctx, &all)
 		isOver := it.Phase == resolved && l.run == nil && !it.isWithheld()
+		all.offer(l.canPractise(), "t", "try it", func() { l.practise(ctx) })
 		all.offer(isOver && len(it.details()) > 0, "e", "explain", covering(details))
 	case questionMenu, extraMenu:
 		all.offer(true, enter, "show it", l.choose)

@@ -59,6 +59,8 @@ type lecture struct {
 	finished bool   // the last slide was reached
 	movesOn  bool   // the learner has chosen nextLab
 
+	practice *practice // nil unless a learner alone can try the tasks
+
 	cover     cover
 	coverPage int
 	cursor    int    // the row of a menu

@@ -267,6 +267,9 @@ type Check struct {
 	Weight int `json:"weight,omitempty" yaml:"weight,omitempty" jsonschema:"minimum=1,maximum=100"`
 }
 
+// ExitCannotSimulate is the exit code of a simulated check whose simulation lacks something that the program uses.
+const ExitCannotSimulate = 77
+
 // Throughout judges all requests of a workload since it started, also those before the check. It must be the first
 // check of its task, which then leaves the traffic as the learner has set it.
 type Throughout struct {

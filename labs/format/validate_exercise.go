@@ -133,6 +133,9 @@ func (c *check) checks(at string, checks []Check, files bool) {
 		if check.Throughout != nil {
 			c.throughout(strict.Join(at, "throughout"), check, i)
 		}
+		if check.Simulated {
+			c.simulated(strict.Join(at, "simulated"), check, files && checks[0].Throughout == nil)
+		}
 		if checks[0].Throughout != nil && disturbsUsers(check) {
 			c.add(at, "throughout would count the effects of this check: leave out its faults and changes of traffic")
 		}
@@ -158,6 +161,20 @@ func (c *check) checks(at string, checks []Check, files bool) {
 			c.file(strict.Join(at, "file.path"), f.Path)
 			c.pattern(strict.Join(at, "file.match"), f.Match)
 		}
+	}
+}
+
+// simulated validates a check that needs no lab. checkedOnSave reports whether its task is about files alone.
+func (c *check) simulated(at string, check Check, checkedOnSave bool) {
+	switch {
+	case !checkedOnSave:
+		c.add(at, "a simulated check judges files before they are applied: it needs an edit task without throughout")
+	case check.Command == nil:
+		c.add(at, "only a command can be simulated")
+	case len(check.Steps) > 0 || check.Within != 0:
+		c.add(at, "a simulated check runs without the lab: leave out steps and within")
+	case check.Command.Exit == ExitCannotSimulate:
+		c.add(at, "the exit code %d means that the check cannot simulate something: expect another", ExitCannotSimulate)
 	}
 }
 

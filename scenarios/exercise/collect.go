@@ -54,6 +54,9 @@ type Options struct {
 	Personal bool
 	// HandsOff means that the learner must not change the lab, even during a task without files.
 	HandsOff bool
+	// Simulation has the samples of the task's simulated checks. If it is nil or about other files, these checks run in
+	// the lab's nodes.
+	Simulation *Simulation
 }
 
 // ErrNoFolder means that an edit task needs a copy of the lab.
@@ -66,7 +69,8 @@ func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, op
 	c := newCollector(lab, options)
 	defer c.close()
 	c.isLearnersLab = ex.Do != nil && !options.HandsOff
-	evidence := Evidence{Version: EvidenceVersion, Lab: options.Slug, Exercise: ex.ID, Criteria: fingerprintOf(ex), Time: time.Now(), Answer: answer}
+	evidence := newEvidence(ex, options.Slug)
+	evidence.Answer = answer
 	if ex.Drawn != nil {
 		evidence.Seed, evidence.Parameters = ex.Drawn.Seed, ex.Drawn.Parameters
 	}
@@ -101,12 +105,19 @@ func Collect(ctx context.Context, lab Lab, ex format.Exercise, answer string, op
 		c.trial.Open(ctx)
 		evidence.Files = fingerprints(options.Folder, ex.Edit.Files)
 	}
+	if options.Simulation.isOf(evidence) && !options.Simulation.Rejects() {
+		c.simulated = options.Simulation.Evidence.Checks
+	}
 	evidence.Checks = c.checks(ctx, checks, allOrNothing(ex))
 	c.markIdle(ctx, ex, evidence.Checks)
 	if watched && ctx.Err() == nil && gradeCheck(checks[0], evidence.Checks[0], 1).Verdict == expect.Fails {
 		return evidence, c.startAgain(ctx, *checks[0].Throughout)
 	}
 	return evidence, ctx.Err()
+}
+
+func newEvidence(ex format.Exercise, slug string) Evidence {
+	return Evidence{Version: EvidenceVersion, Lab: slug, Exercise: ex.ID, Criteria: fingerprintOf(ex), Time: time.Now()}
 }
 
 type collector struct {
@@ -124,6 +135,8 @@ type collector struct {
 	watched time.Time
 	// shared is the start of the previous check's window if the next check can use it, too. Otherwise it is zero.
 	shared time.Time
+	// simulated has the samples of the simulated checks at their positions, or is nil if they have yet to run.
+	simulated []Sample
 }
 
 func newCollector(lab Lab, options Options) *collector {
@@ -155,6 +168,10 @@ func (c *collector) checks(ctx context.Context, checks []format.Check, all bool)
 	for i, check := range checks {
 		if ctx.Err() != nil {
 			break
+		}
+		if check.Simulated && c.simulated != nil {
+			samples = append(samples, c.simulated[i])
+			continue
 		}
 		if at := slices.IndexFunc(samples, Sample.WasDisturbed); at >= 0 && !onlyReads(check) {
 			first := samples[at]
@@ -258,7 +275,7 @@ func (c *collector) once(ctx context.Context, check format.Check) (sample Sample
 		c.watchCheck(ctx, check, &sample)
 		return sample
 	case check.Command != nil:
-		c.command(ctx, *check.Command, &sample)
+		runCommand(ctx, c.lab, *check.Command, &sample)
 	case check.History != nil:
 		c.history(ctx, *check.History, &sample)
 	case check.Survive != nil:
@@ -266,12 +283,17 @@ func (c *collector) once(ctx context.Context, check format.Check) (sample Sample
 	case check.Throughout != nil:
 		c.throughout(ctx, *check.Throughout, &sample)
 	case check.File != nil:
-		text, err := userfile.ReadIn(c.options.Folder, check.File.Path, userfile.Compose)
-		sample.Read, sample.File = true, string(text)
-		sample.note(err)
+		sample.read(c.options.Folder, check.File.Path)
 	}
 	sample.To = time.Now()
 	return sample
+}
+
+// read puts the text of a file into the sample.
+func (s *Sample) read(folder fs.FS, name string) {
+	text, err := userfile.ReadIn(folder, name, userfile.Compose)
+	s.Read, s.File = true, string(text)
+	s.note(err)
 }
 
 // restore heals all faults and restores the lab's own traffic.
@@ -285,9 +307,9 @@ func (c *collector) restore(ctx context.Context) error {
 	return nil
 }
 
-// command runs a command. The sample keeps only the beginning of a long output, unless the rest changes the result.
-func (c *collector) command(ctx context.Context, command format.Command, sample *Sample) {
-	out := check.Run(ctx, c.lab, command)
+// runCommand runs a command. The sample keeps only the beginning of a long output, unless the rest changes the result.
+func runCommand(ctx context.Context, nodes check.Nodes, command format.Command, sample *Sample) {
+	out := check.Run(ctx, nodes, command)
 	sample.Ran = true
 	sample.Exit = out.Exit
 	sample.Output = strings.ToValidUTF8(out.Text[:min(len(out.Text), keptOutput)], "")

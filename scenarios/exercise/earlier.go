@@ -114,7 +114,7 @@ func criteria(ex format.Exercise) format.Exercise {
 	kept.Do = &format.Do{All: allOrNothing(ex)}
 	for _, c := range ex.Checks() {
 		c.Steps, c.Window, c.Within, c.Command = nil, 0, 0, judged(c.Command)
-		c.Figure, c.Unit, c.Simulated = "", "", false
+		c.Figure, c.Unit = "", ""
 		if t := c.Throughout; t != nil {
 			c.Throughout = &format.Throughout{Workload: t.Workload, Failed: t.Failed}
 		}
@@ -141,8 +141,13 @@ func fingerprintOf(ex format.Exercise) string { return fingerprintWith(ex, keyOf
 
 // fingerprintWith returns the fingerprint for a key. The releases up to 2f5ad40e used "".
 func fingerprintWith(ex format.Exercise, key string) string {
+	judged := criteria(ex)
+	for i := range judged.Checks() { // evidence from a node and from a throwaway container fit the same check
+		judged.Do.Checks[i].Simulated = false
+	}
+
 	sum := sha256.New()
-	_ = json.NewEncoder(sum).Encode(criteria(ex)) // a hash accepts everything
+	_ = json.NewEncoder(sum).Encode(judged) // a hash accepts everything
 	sum.Write([]byte(key))
 	return hex.EncodeToString(sum.Sum(nil)[:8])
 }

@@ -129,16 +129,24 @@ func gradeBy(ex format.Exercise, e Evidence) Result {
 	result.Verdict = expect.Holds
 	for _, c := range result.Checks {
 		result.Points += c.Points
-		result.Verdict = check.Worse(result.Verdict, c.Verdict)
-	}
-	if allOrNothing(ex) && result.Verdict != expect.Holds {
-		result.Points = 0
-		for i := range result.Checks {
-			result.Checks[i].Points = 0
+		if !c.Unsimulated {
+			result.Verdict = check.Worse(result.Verdict, c.Verdict)
 		}
+	}
+	settleGaps(ex, &result)
+	if allOrNothing(ex) && result.Verdict != expect.Holds {
+		result.DropPoints()
 	}
 	result.Points = math.Round(result.Points*100) / 100
 	return result
+}
+
+// DropPoints takes the points from a result and its checks.
+func (r *Result) DropPoints() {
+	r.Points = 0
+	for i := range r.Checks {
+		r.Checks[i].Points = 0
+	}
 }
 
 func gradeChoice(ex format.Exercise, e Evidence) Check {
@@ -216,6 +224,8 @@ func gradeCheck(task format.Check, s Sample, points float64) Check {
 			c.Verdict = expect.Fails
 			weigh(failureOf(s, s.Problem))
 		}
+	case gapOf(task, s) != "":
+		return unsimulated(task, gapOf(task, s))
 	case task.Expect != "":
 		e, err := expect.Compile(task.Expect)
 		if err != nil {

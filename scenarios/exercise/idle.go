@@ -48,7 +48,7 @@ func holds(task format.Check, s Sample) bool { return gradeCheck(task, s, 1).Ver
 func countsNothing(task format.Check, s Sample) bool {
 	var r expect.Result
 	switch {
-	case !holds(task, s):
+	case task.Simulated, !holds(task, s):
 	case task.Command != nil:
 		r = check.Judge(*task.Command, s.output())
 	case strings.Contains(task.Expect, "stat:"):

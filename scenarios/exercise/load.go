@@ -29,7 +29,7 @@ func (c *Check) weigh(o hostload.Outcome) {
 // strainOf returns the warning for a check whose verdict the machine has left unknown, or "". It may have changed a
 // figure, or kept it from being measured at all.
 func strainOf(c Check, s *Sample) string {
-	if s == nil || c.Verdict != expect.Unknown || s.Idle != "" {
+	if s == nil || c.Verdict != expect.Unknown || s.Idle != "" || c.Unsimulated {
 		return ""
 	}
 	if s.WasDisturbed() {
@@ -56,7 +56,7 @@ func (e Evidence) AtClientLimit() []string {
 // outcomeOf returns what a sample with a grade says about the learner's work.
 func outcomeOf(c Check, s Sample) hostload.Outcome {
 	switch {
-	case c.Verdict == expect.Holds:
+	case c.Verdict == expect.Holds, c.Unsimulated: // another try would change neither
 		return hostload.Held
 	case s.WasDisturbed() && s.Spoilt != trial.Unseen: // whoever has changed the lab has to stop first
 		return hostload.Doubtful

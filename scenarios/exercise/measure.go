@@ -189,7 +189,7 @@ func (c *collector) sample(ctx context.Context, n format.Number, steps []format.
 	sample.From = time.Now()
 	switch {
 	case m.Command != nil:
-		c.command(ctx, counting(*m.Command), sample)
+		runCommand(ctx, c.lab, counting(*m.Command), sample)
 	case m.History != nil:
 		c.history(ctx, *m.History, sample)
 	default:

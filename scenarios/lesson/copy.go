@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
 // Copier is the part of Tasks that keeps the learner's copy of the lab. Attempt applies it before the checks.
@@ -106,9 +107,9 @@ func inCase(phrase, replaced string) string {
 	return strings.ToUpper(phrase[:1]) + phrase[1:]
 }
 
-// adapt returns the text of a task without the commands that the lesson runs itself. It exchanges verbs and their
+// Adapt returns the text of a task without the commands that the lesson runs itself. It exchanges verbs and their
 // objects, and drops sentences that only repeat the instructions. Other wordings stay, and their commands still work.
-func (c *Copy) adapt(text string) string {
+func (c *Copy) Adapt(text string) string {
 	suggested := initCommand.FindStringSubmatch(text)
 	text = makeCopy.ReplaceAllStringFunc(text, func(found string) string {
 		return inCase("open your copy of the lab", found)
@@ -151,8 +152,11 @@ func (c *Copy) instructions(ex format.Exercise) string {
 		files = append(files, "`"+filepath.Join(c.Dir, name)+"`")
 	}
 	effect := "Each save is applied and checked."
-	if !checksOnSave(ex) {
+	switch {
+	case !checksOnSave(ex):
 		effect = "Each save is applied. Press Enter when you have finished."
+	case len(exercise.SimulatedNodes(ex)) > 0: // they may keep it from being applied
+		effect = "Each save is checked."
 	}
 	return fmt.Sprintf("**Edit** %s in any editor. %s\n\n", strings.Join(files, ", "), effect)
 }

@@ -95,12 +95,12 @@ func TestATaskInALessonDoesNotAskForWhatTheLessonDoes(t *testing.T) {
 		"Run `ddsctl lab down`, and start your copy (`ddsctl lab up ./b`).": "" +
 			"Run `ddsctl lab down`, and start your copy (`ddsctl lab up ./b`).",
 	} {
-		require.Equal(t, want, (&Copy{Dir: "/work"}).adapt(text))
+		require.Equal(t, want, (&Copy{Dir: "/work"}).Adapt(text))
 	}
 	eachLesson(t, func(t *testing.T, lab *labs.Lab, steps []Step) {
 		for _, s := range steps {
 			if s.Exercise != nil && s.Exercise.Edit != nil {
-				text := (&Copy{Dir: "./my-" + lab.Slug}).adapt(s.Text)
+				text := (&Copy{Dir: "./my-" + lab.Slug}).Adapt(s.Text)
 				t.Log(text)
 				require.NotRegexp(t, `ddsctl\s+lab\s+init`, text, "use a wording that makeCopy matches")
 			}

@@ -35,7 +35,7 @@ func (p Player) exercise(ctx context.Context, s Step, number string) error {
 	shown, keys := relabelled(ex)
 	text, files := s.Text+"\n"+details(shown), p.copyFor(watching, ex)
 	if files != nil {
-		text = files.instructions(ex) + files.adapt(s.Text) + "\n" + details(ex)
+		text = files.instructions(ex) + files.Adapt(s.Text) + "\n" + details(ex)
 	}
 	if err := p.Screen.Show(heading(number, s.Title) + text); err != nil {
 		return err

@@ -75,7 +75,7 @@ func orRecording(ctx context.Context, ws *workspace.Workspace, screen course.Scr
 	if err := builtin.Offer(ctx, ws.Console, failure, start.Ref); err != nil {
 		return err
 	}
-	next, looksBack, err := lecture.Study(ctx, ws.Console, start.Ref)
+	next, looksBack, err := lecture.Study(ctx, ws, start.Ref)
 	if err != nil {
 		return err
 	}

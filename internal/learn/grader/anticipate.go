@@ -101,6 +101,7 @@ func (g *Grader) awaitAnticipation(ctx context.Context, ex format.Exercise, answ
 	show := g.env.Progress()
 	defer show.Close()
 	defer show.Drop(ex.ID)
+	defer context.AfterFunc(ctx, a.cancel)()
 	a.show.Store(show)
 	a.tell(ex, *a.latest.Load())
 	<-a.restored

@@ -25,7 +25,19 @@ import (
 type Grade struct {
 	exercise.Result
 	Evidence exercise.Evidence
+	// Ending is how far the attempt has come.
+	Ending Ending
 }
+
+// Ending is how far an attempt has come.
+type Ending int
+
+// The endings of an attempt.
+const (
+	Complete Ending = iota
+	Rejected        // the files have failed before the lab was used
+	Stopped         // the learner has pressed Ctrl-C
+)
 
 // Attempt collects evidence, grades it and stores the attempt.
 func Attempt(
@@ -53,6 +65,12 @@ func attempt(
 	source, err := l.keepSource(ex)
 	if err != nil {
 		return Grade{}, err
+	}
+	if err := l.simulateOwn(ctx, env, ex); err != nil {
+		return Grade{}, err
+	}
+	if l.Simulation.Rejects() {
+		return l.reject(ctx, ex, source)
 	}
 	if failure := l.Unapplied(ctx, env, ex); failure != nil {
 		return Grade{Result: *failure}, l.Sheet().NoteFailure(ex, *failure)
@@ -83,7 +101,29 @@ func attempt(
 	if !result.Passed() {
 		result.Obstacles = obstacles(ctx, env, l, ex)
 	}
-	return Grade{result, evidence}, err
+	return Grade{Result: result, Evidence: evidence}, err
+}
+
+// reject returns the grade of files that have failed a simulated check. Without a running lab, it earns no points, and
+// is not stored.
+func (l *Lab) reject(ctx context.Context, ex format.Exercise, source []exercise.SourceFile) (Grade, error) {
+	grade := Grade{Result: l.Simulation.Result, Evidence: l.Simulation.Evidence, Ending: Rejected}
+	if l.Running == nil {
+		grade.DropPoints()
+		return grade, nil
+	}
+
+	labcopy.Remember(l.Lab)
+	if grade.Points > 0 {
+		if failure := l.OutOfScope(ex, grade.Result, l.changesBeyondTasks(ctx, ex)); failure != nil {
+			return Grade{Result: *failure, Ending: Rejected}, l.Sheet().NoteFailure(ex, *failure)
+		}
+	}
+
+	var err error
+	grade.Evidence.Source = source
+	grade.Result, err = l.record(ex, grade.Evidence)
+	return grade, err
 }
 
 // keepSource keeps the files of a task for the learner's class, and returns them. It returns nil for another exercise.
@@ -149,6 +189,7 @@ func CollectLive(
 	err := env.Using(ctx, *l.Running, label, func(lab labenv.LiveLab, doing func(activity.Activity)) (err error) {
 		defer labenv.Chart(env.Console)()
 		options := exercise.Options{Slug: l.Slug, Folder: l.Folder(), Workloads: l.Workloads(), Progress: doing}
+		options.Simulation = l.Simulation
 		evidence, err = exercise.Collect(ctx, lab, ex, answer, options)
 		return err
 	})

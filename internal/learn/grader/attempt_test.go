@@ -50,7 +50,7 @@ func verdict(t *testing.T, l *Lab, ex format.Exercise, evidence exercise.Evidenc
 	result, err := l.record(ex, evidence)
 	require.NoError(t, err)
 	var shown strings.Builder
-	require.NoError(t, SayResult(console.New(nil, &shown, &shown), l, ex, Grade{result, evidence}))
+	require.NoError(t, SayResult(console.New(nil, &shown, &shown), l, ex, Grade{Result: result, Evidence: evidence}))
 	l.Done, err = l.Sheet().Load()
 	require.NoError(t, err)
 	return shown.String()

@@ -28,12 +28,18 @@ func (l *Lab) Unapplied(ctx context.Context, env labenv.Env, ex format.Exercise)
 	if len(services) == 0 {
 		return nil
 	}
-	apply := "ddsctl lab apply " + quote.Path(l.Source)
-	if ex.Variant != "" {
-		apply += " --variant " + ex.Variant
-	}
+	apply := applyCommand(l.Source, ex)
 	return unmet(ex, "the lab runs your files",
 		fmt.Sprintf("the running lab differs from them in %s: run `%s`", strings.Join(services, ", "), apply))
+}
+
+// applyCommand returns the command that makes the lab run a copy for an exercise.
+func applyCommand(dir string, ex format.Exercise) string {
+	command := "ddsctl lab apply " + quote.Path(dir)
+	if ex.Variant != "" {
+		command += " --variant " + ex.Variant
+	}
+	return command
 }
 
 // changesBeyondTasks compares a learner's copy with the catalogue. With another lab.yaml, the copy comes from another

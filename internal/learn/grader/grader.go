@@ -97,12 +97,43 @@ func (g *Grader) Establish(ctx context.Context, ex format.Exercise) error {
 }
 
 // Grade grades an answer or a task, and shows the result. The grade is zero if a mistake, which it has shown, has
-// prevented that.
+// prevented that. On a screen, Ctrl-C stops only the attempt.
 func (g *Grader) Grade(ctx context.Context, ex format.Exercise, answer string) (Grade, error) {
-	if b := g.copyOf(ex); b != nil {
-		return g.attemptCopy(ctx, b, ex)
+	return g.GradeAfter(ctx, ex, answer, func() {})
+}
+
+// GradeAfter is like Grade, and calls release before it uses the lab. The simulated checks of a task come before that.
+func (g *Grader) GradeAfter(ctx context.Context, ex format.Exercise, answer string, release func()) (Grade, error) {
+	running, stop := context.WithCancel(ctx)
+	defer stop()
+	if page := g.env.Page; page != nil && NeedsLab(ex) {
+		defer page.Interruptible(stop)()
 	}
-	return g.attempt(ctx, ex, answer)
+
+	var grade Grade
+	var err error
+	if b := g.copyOf(ex); b != nil {
+		grade, err = g.attemptCopy(ctx, running, b, ex, release)
+	} else {
+		release()
+		grade, err = g.attempt(running, ex, answer)
+	}
+	if err == nil || ctx.Err() != nil || running.Err() == nil {
+		return grade, err
+	}
+
+	if len(grade.Checks) > 0 { // the verdict came first
+		return grade, nil
+	}
+	g.env.Say("stopped, which costs no points: %s", howToResume(ex))
+	return Grade{Ending: Stopped}, nil
+}
+
+func howToResume(ex format.Exercise) string {
+	if ex.Predict != nil {
+		return "enter your answer again to measure"
+	}
+	return "Enter checks again"
 }
 
 // attempt grades an exercise and shows the result. If it has passed, the explanation follows.
@@ -115,7 +146,9 @@ func (g *Grader) attempt(ctx context.Context, ex format.Exercise, answer string)
 	if ex.Do == nil && NeedsLab(ex) && l.IsOurs() && l.keepsCopy(ex) {
 		err = runCopy(ctx, g.env, l, ex) // `lab apply` ends the variant if it replaces the original lab
 	}
-	l.applied = g.copyOf(ex) != nil
+	if b := g.copyOf(ex); b != nil {
+		l.applied, l.Simulation = true, b.simulation
+	}
 	var grade Grade
 	if err == nil {
 		grade, err = attempt(ctx, g.env, l, ex, answer, measured)

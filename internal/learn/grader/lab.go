@@ -21,6 +21,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/spelling"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 )
 
@@ -30,7 +31,10 @@ type Lab struct {
 	Running *workspace.Lab // nil if it is not running
 	Done    progress.Lab
 	unseen  []string // questions that the learner's class has just changed
-	applied bool     // the lesson has just applied the learner's copy
+	applied bool     // the lesson has just run the simulated checks, and has applied the copy if they allow it
+
+	// Simulation is what the simulated checks of the next attempt have found, or nil if they are to run in the nodes.
+	Simulation *exercise.Simulation
 
 	// IsUnchanged is set if a task is checked again by itself, with the same files. A failure is then no new attempt.
 	IsUnchanged bool
@@ -42,14 +46,6 @@ type Lab struct {
 
 // Sheet returns the learner's record in the lab.
 func (l *Lab) Sheet() score.Sheet { return score.For(l.Slug, l.ClassVersion()) }
-
-// nameInCommands returns the name under which the lab runs, or would run.
-func (l *Lab) nameInCommands() string {
-	if l.Running != nil {
-		return l.Running.Name
-	}
-	return l.Slug
-}
 
 // IsOurs reports whether the lab is running, and ddsctl may change its containers.
 func (l *Lab) IsOurs() bool { return l.Running != nil && !l.Running.Attached() }
@@ -171,15 +167,19 @@ func (l *Lab) Folder() fs.FS {
 
 // missing returns the prerequisites of an exercise that are not passed yet. A corrected answer key can unlock an
 // exercise, but never locks it again. A prediction that waits for its verdict locks nothing. A lesson lets the learner
-// leave exercises for later, so there, only an exercise that runs on the files of an unsolved task is locked.
+// leave exercises for later, so there, only an exercise that runs on the files of an unsolved task is locked. That also
+// applies to an exercise that the learner has tried in a lesson, and one that they have passed is never locked.
 func (l *Lab) missing(done progress.Lab, ex format.Exercise) []string {
-	if len(done.Missing(ex)) == 0 {
+	state := done.Of(ex.ID)
+	if len(done.Missing(ex)) == 0 || state.Passed != nil {
 		return nil
 	}
+
+	isReached := l.inLesson || len(state.Attempts) > 0
 	return slices.DeleteFunc(l.Sheet().Corrected(done).Missing(ex), func(id string) bool {
 		needed, err := l.Find(id)
 		runsOnSolution := needed.Edit != nil && NeedsLab(ex)
-		return err == nil && (l.openPrediction(needed) != "" || (l.inLesson && !runsOnSolution))
+		return err == nil && (l.openPrediction(needed) != "" || (isReached && !runsOnSolution))
 	})
 }
 

@@ -68,7 +68,7 @@ func tellResult(
 		r.Checks[0] = r.Checks[0].AsNewAnswer()
 	}
 	con.Tell("%s  %s", con.Mark(r.Verdict), ex.Title)
-	tellChecks(con, ex, withFindings(l.nameInCommands(), ex, r, grade.Evidence))
+	tellChecks(con, ex, withFindings(ex, r, grade.Evidence, l.repeater(ex, grade)))
 	for _, text := range r.Obstacles {
 		con.Tell("   this may be in the way: %s", text)
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/internal/learn/labcopy"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -15,8 +16,10 @@ import (
 
 // withFindings returns a result for the learner to read: each failed command without a number has an excerpt of its
 // output as its measurement. The stored result has only the first line, which need not be the one with the cause. If
-// the learner can repeat a command in the running lab of that name, the result says how.
-func withFindings(lab string, ex format.Exercise, r exercise.Result, evidence exercise.Evidence) exercise.Result {
+// the learner can repeat a command, the result has the command line that repeat returns. repeat may be nil.
+func withFindings(
+	ex format.Exercise, r exercise.Result, evidence exercise.Evidence, repeat func(format.Command) string,
+) exercise.Result {
 	checks := ex.Checks()
 	if evidence.Exercise != ex.ID || len(evidence.Checks) != len(checks) {
 		return r
@@ -31,12 +34,26 @@ func withFindings(lab string, ex format.Exercise, r exercise.Result, evidence ex
 
 		finding, prints := check.SplitReport(output)
 		r.Checks[i].Measured = excerptOf(finding, command.Match) + lastPrints(prints)
-		if check.IsScript(command) && c.Why == "" {
-			r.Checks[i].Why = fmt.Sprintf("run it again: ddsctl lab exec %s %s %s",
-				lab, command.Node, strings.Join(command.Run, " "))
+		if repeat != nil && check.IsScript(command) && c.Why == "" {
+			r.Checks[i].Why = "run it again: " + repeat(*command)
 		}
 	}
 	return r
+}
+
+// repeater returns a function that words how to repeat a command of an attempt in the lab, or nil if it is not running.
+func (l *Lab) repeater(ex format.Exercise, grade Grade) func(format.Command) string {
+	if l.Running == nil {
+		return nil
+	}
+
+	return func(c format.Command) string {
+		line := fmt.Sprintf("ddsctl lab exec %s %s %s", l.Running.Name, c.Node, strings.Join(c.Run, " "))
+		if grade.Ending == Rejected { // the node may have other files
+			line = applyCommand(labcopy.Nearby(l.Source), ex) + " && " + line
+		}
+		return line
+	}
 }
 
 // lastPrints returns the lines that follow a finding if the learner's program has printed something.

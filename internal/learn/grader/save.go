@@ -35,7 +35,10 @@ func (g *Grader) announceSave(b *taskCopy, version string) {
 	}
 	b.announced = version
 
-	const text = "saved: applying your change"
+	text := "saved: applying your change"
+	if b.simulates {
+		text = "saved: checking your change"
+	}
 	if page, ok := g.env.Page.(interface{ Interject(line string) }); ok {
 		page.Interject(text)
 		return

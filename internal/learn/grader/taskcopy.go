@@ -10,9 +10,11 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/labcopy"
 	"github.com/ddsctl/ddsctl/internal/learn/workbench"
+	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/format"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 
@@ -26,7 +28,11 @@ type taskCopy struct {
 	announced string // the version whose save the learner has been told about
 	restored  string // their version after the learner has restored one, until that is applied
 
-	changed time.Time   // when that version was new, or zero
+	simulates  bool                 // the task has simulated checks
+	screened   string               // the version that they have judged last
+	simulation *exercise.Simulation // what they have found, or nil if they are to run in the nodes
+
+	changed time.Time   // when the applied version was new, or zero
 	usual   []complaint // of the nodes before they ran the learner's files for this task
 	told    []string    // the places of the exceptions that were printed for that version
 	telling sync.Mutex  // for told, while the checks run
@@ -53,7 +59,7 @@ func (g *Grader) Copy(ctx context.Context, ex format.Exercise) *lesson.Copy {
 		g.env.Say("%s", own.News)
 	}
 	l.Lab = own.Lab
-	b := &taskCopy{task: ex.ID, lab: l, saved: make(chan struct{}, 1)}
+	b := &taskCopy{task: ex.ID, lab: l, saved: make(chan struct{}, 1), simulates: len(exercise.SimulatedNodes(ex)) > 0}
 	b.files = workbench.Files{Dir: own.Dir, Absolute: own.Absolute}
 	for _, name := range ex.Edit.Files { // other files may be written by the lab itself
 		b.files.Patterns = append(b.files.Patterns, filepath.Base(name))
@@ -66,6 +72,16 @@ func (g *Grader) Copy(ctx context.Context, ex format.Exercise) *lesson.Copy {
 
 func (b *taskCopy) editedFiles(ex format.Exercise) []labcopy.File {
 	return labcopy.Files(b.lab.Lab, b.files.Dir, ex.Edit.Files)
+}
+
+// request returns the request that makes a running lab use the copy for a task.
+func (b *taskCopy) request(running workspace.Lab, ex format.Exercise) workspace.Request {
+	r := running.Again()
+	if running.Source != b.files.Absolute {
+		r = running.AgainFrom(b.files.Absolute)
+	}
+	r.Source.Variant = ex.Variant
+	return r
 }
 
 // copyOf returns the copy if the lesson keeps it for this exercise, and nil otherwise.
@@ -86,10 +102,7 @@ func (g *Grader) Apply(ctx context.Context, ex format.Exercise) error {
 
 // apply makes the lab run the copy, and reports whether it does. A mistake in the files is shown.
 func (g *Grader) apply(ctx context.Context, b *taskCopy, ex format.Exercise) bool {
-	select {
-	case <-b.saved:
-	default:
-	}
+	b.forgetSave()
 	if version := b.files.Version(); version != b.taken {
 		g.announceSave(b, version)
 		if b.changed.IsZero() {
@@ -124,14 +137,9 @@ func (g *Grader) start(ctx context.Context, b *taskCopy, ex format.Exercise) err
 	if err != nil {
 		running = *b.lab.Running // applying reports an engine that is down
 	}
-	again := running.Again()
-	if running.Source != b.files.Absolute {
-		again = running.AgainFrom(b.files.Absolute)
-	}
-	again.Source.Variant = ex.Variant
 
 	stopTelling := g.tellExceptionsOfNew(ctx, b, ex, running.State.Containers)
-	err = g.env.Apply(ctx, again)
+	err = g.env.Apply(ctx, b.request(running, ex))
 	stopTelling()
 	if crash := g.crashBehind(ctx, err, b, files); crash != nil {
 		return crash
@@ -161,58 +169,103 @@ func (g *Grader) parse(ctx context.Context, programs []labcopy.Program) (unparse
 	return labcopy.ParseProgram(ctx, lab, programs)
 }
 
-// attemptCopy applies the copy and checks it. A save during the checks starts both again. It never interrupts the
-// update of the lab, which would leave nodes missing.
-func (g *Grader) attemptCopy(ctx context.Context, b *taskCopy, ex format.Exercise) (Grade, error) {
+// attemptCopy runs the simulated checks, applies the copy if none of them fails, and runs the other checks. A save
+// starts all of that again. The end of running stops the checks, but only the end of ctx interrupts the update of the
+// lab, which would leave nodes missing.
+func (g *Grader) attemptCopy(
+	ctx, running context.Context, b *taskCopy, ex format.Exercise, release func(),
+) (Grade, error) {
 	onlyRestored := b.restored != b.taken && b.restored == b.files.Version()
 	b.restored = ""
 	if onlyRestored { // that is no attempt at the task
+		release()
 		return Grade{}, g.Apply(ctx, ex)
 	}
-	for g.apply(ctx, b, ex) {
-		checking, stop := context.WithCancel(ctx)
-		var watching sync.WaitGroup
-		var again bool
-		var mistake *complaint
-		watching.Go(func() {
-			if again = b.awaitChange(checking); again {
-				g.AcknowledgeSave(ex) // ending the checks can take seconds
-			}
-			stop()
-		})
-		watching.Go(func() {
-			if mistake = g.awaitSlip(checking, b, ex); mistake != nil {
-				stop()
-			}
-		})
-		grade, err := g.attempt(checking, ex, "")
-		stop()
-		watching.Wait()
-		if grade.Passed() || ctx.Err() != nil || !again {
-			if mistake != nil && !grade.Passed() && ctx.Err() == nil {
-				if err == nil { // the checks had already reached their verdict
-					g.tellException(b, *mistake)
-				} else {
-					g.reportSlip(ctx, errors.New(mistake.String()))
-				}
-			}
-			if err != nil && ctx.Err() == nil && !errors.Is(err, context.Canceled) {
+
+	for {
+		switch slip := g.screen(running, b, ex); {
+		case running.Err() != nil:
+			return Grade{}, running.Err()
+		case slip != nil:
+			g.reportSlip(ctx, slip)
+			_ = b.lab.Sheet().KeepSource(ex, b.files.SourceOf(ex.Edit.Files)) // the next check reports an error
+			return Grade{Ending: Rejected}, nil
+		case b.simulation.Rejects():
+			grade, err := g.rejectCopy(ctx, b, ex)
+			if err != nil && ctx.Err() == nil { // for example, the Compose file has just been broken
 				g.env.Report(ctx, err)
 			}
 			return grade, ctx.Err()
 		}
+
+		release()
+		if running.Err() != nil {
+			return Grade{}, running.Err()
+		}
+		if b.simulates && b.files.Version() != b.screened {
+			continue
+		}
+		if !g.apply(ctx, b, ex) || running.Err() != nil {
+			return Grade{}, running.Err()
+		}
+		if grade, again := g.checkApplied(running, b, ex); !again {
+			return grade, running.Err()
+		}
 	}
-	return Grade{}, ctx.Err()
 }
 
-// awaitChange reports whether the files differ from the applied ones before ctx ends.
-func (b *taskCopy) awaitChange(ctx context.Context) bool {
+// checkApplied checks the lab that runs the copy. again reports whether a save has ended the checks.
+func (g *Grader) checkApplied(ctx context.Context, b *taskCopy, ex format.Exercise) (grade Grade, again bool) {
+	checking, stop := context.WithCancel(ctx)
+	var watching sync.WaitGroup
+	var mistake *complaint
+	watching.Go(func() {
+		if again = b.awaitChange(checking, b.taken); again {
+			g.AcknowledgeSave(ex) // ending the checks can take seconds
+		}
+		stop()
+	})
+	watching.Go(func() {
+		if mistake = g.awaitSlip(checking, b, ex); mistake != nil {
+			stop()
+		}
+	})
+	grade, err := g.attempt(checking, ex, "")
+	stop()
+	watching.Wait()
+
+	switch {
+	case grade.Passed() || ctx.Err() != nil:
+		return grade, false
+	case again:
+		return grade, true
+	case mistake != nil && err == nil: // the checks had already reached their verdict
+		g.tellException(b, *mistake)
+	case mistake != nil:
+		g.reportSlip(ctx, errors.New(mistake.String()))
+	}
+	if err != nil && !errors.Is(err, context.Canceled) {
+		g.env.Report(ctx, err)
+	}
+	return grade, false
+}
+
+// forgetSave drops the notice of a save whose files are about to be read.
+func (b *taskCopy) forgetSave() {
+	select {
+	case <-b.saved:
+	default:
+	}
+}
+
+// awaitChange reports whether the files differ from a version before ctx ends.
+func (b *taskCopy) awaitChange(ctx context.Context, version string) bool {
 	for {
 		select {
 		case <-ctx.Done():
 			return false
 		case <-b.saved:
-			if b.files.Version() != b.taken {
+			if b.files.Version() != version {
 				return true
 			}
 		}

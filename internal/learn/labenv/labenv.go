@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 )
 
 // Runner finds and changes the running labs.
@@ -33,6 +34,9 @@ type Runner interface {
 	// OutdatedServices returns the services that do not run as the lab's files say, or none if that cannot be found
 	// out.
 	OutdatedServices(ctx context.Context, l workspace.Lab) []string
+	// WithBareNodes calls use with throwaway containers for some nodes of a lab, which need not be running. It returns
+	// errors.ErrUnsupported if the engine has no such containers.
+	WithBareNodes(ctx context.Context, r workspace.Request, nodes []string, use func(check.Nodes)) error
 }
 
 // LiveLab is a handle on a running lab.

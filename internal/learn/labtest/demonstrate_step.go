@@ -155,7 +155,7 @@ func (d *Demonstrator) solve(ctx context.Context, ex format.Exercise, cue Cue) e
 			return err
 		}
 	}
-	result, err := t.grade(ctx, ex)
+	result, err := t.grade(ctx, ex, nil)
 	t.recordAttempt(recording.Solution, 0, result)
 	return err
 }

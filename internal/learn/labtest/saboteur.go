@@ -177,6 +177,7 @@ func (t *tester) inNewLab(ctx context.Context, ex format.Exercise, try func() er
 
 // trySaboteur lets a saboteur loose on the running copy, and grades the task.
 func (t *tester) trySaboteur(ctx context.Context, ex format.Exercise, s sabotage) (expect.Verdict, string, error) {
+	var simulation *exercise.Simulation
 	if s.File == "" {
 		silence := []format.Step{{Traffic: &format.TrafficStep{}}}
 		if err := t.stage.Arrange(ctx, silence); err != nil {
@@ -184,6 +185,11 @@ func (t *tester) trySaboteur(ctx context.Context, ex format.Exercise, s sabotage
 		}
 	} else if unspoilt, err := t.spoil(s); err != nil {
 		return "", "", err
+	} else if simulation, err = t.simulate(ctx, ex); err != nil {
+		return "", "", err
+	} else if simulation.Rejects() {
+		verdict, detail := judgeSaboteur(simulation.Result)
+		return verdict, detail, nil
 	} else if err := unlessLate(t.apply(ctx, ex.Variant)); err != nil {
 		return rejectedEarly(saboteur.DoesNotStart, err)
 	} else if arrived, err := t.arrived(ctx, s, unspoilt); err != nil || !arrived {
@@ -197,6 +203,7 @@ func (t *tester) trySaboteur(ctx context.Context, ex format.Exercise, s sabotage
 	if err != nil {
 		return "", "", err
 	}
+	l.Simulation = simulation
 	evidence, err := t.attempt(ctx, l, ex, "")
 	verdict, detail := judgeSaboteur(gradeNow(ex, evidence))
 	return verdict, detail, err

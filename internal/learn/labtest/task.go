@@ -70,8 +70,12 @@ func (t *tester) mistake(ctx context.Context, ex format.Exercise, nth int, f *Fi
 	if f.Detail = t.whyNot(ctx, ex.ID, withUndo(wrong)); f.Detail != "" {
 		return nil
 	}
+	try := t.try
+	if !ex.Checks()[intended].Simulated { // the lab has to run it, even if a later check that is simulated fails too
+		try = t.tryInLab
+	}
 	before := backup{}
-	switch r, err := t.try(ctx, ex, wrong.Solution(), before); {
+	switch r, err := try(ctx, ex, wrong.Solution(), before); {
 	case ctx.Err() != nil || exit.Code(err) == exit.Unreachable:
 		return cmp.Or(ctx.Err(), err)
 	case err != nil:
@@ -96,8 +100,55 @@ func withUndo(wrong labs.WrongSolution) labs.ModelSolution {
 	return all
 }
 
-// try heals the lab, restores its traffic, carries out a solution, and grades the task.
+// try is like tryInLab, but runs the simulated checks first, and does not apply files that fail them. A solution in
+// several rounds, or with commands, is checked when it is complete.
 func (t *tester) try(
+	ctx context.Context, ex format.Exercise, solution labs.ModelSolution, before backup,
+) (exercise.Result, error) {
+	if len(exercise.SimulatedNodes(ex)) == 0 || len(solution.Then) > 0 || len(commandLines(solution)) > 0 {
+		return t.tryInLab(ctx, ex, solution, before)
+	}
+
+	for _, edit := range editsIn(solution) {
+		if err := before.replace(t.current, edit); err != nil {
+			return exercise.Result{}, err
+		}
+	}
+	simulation, err := t.simulate(ctx, ex)
+	if err != nil {
+		return exercise.Result{}, err
+	}
+	if simulation.Rejects() {
+		return simulation.Result, nil
+	}
+
+	if err := t.stage.Arrange(ctx, nil); err != nil {
+		return exercise.Result{}, err
+	}
+	if err := unlessLate(t.apply(ctx, ex.Variant)); err != nil {
+		return exercise.Result{}, err
+	}
+	return t.grade(ctx, ex, simulation)
+}
+
+// simulate runs the simulated checks of a task on the current copy. It returns nil if they have to run in the nodes.
+func (t *tester) simulate(ctx context.Context, ex format.Exercise) (*exercise.Simulation, error) {
+	simulation, err := grader.Simulate(ctx, t.stage.Env, t.request(t.current, ex.Variant), t.lab.Slug, ex)
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	if err != nil && !errors.Is(err, errors.ErrUnsupported) {
+		t.ws.Warn(ex.ID + ": " + grader.WhyNotSimulated(err))
+	}
+
+	if simulation.Rejects() {
+		t.evidence = simulation.Evidence
+	}
+	return simulation, nil
+}
+
+// tryInLab heals the lab, restores its traffic, carries out a solution, and runs all checks in the lab.
+func (t *tester) tryInLab(
 	ctx context.Context, ex format.Exercise, solution labs.ModelSolution, before backup,
 ) (exercise.Result, error) {
 	if err := t.stage.Arrange(ctx, nil); err != nil {
@@ -108,15 +159,19 @@ func (t *tester) try(
 			return exercise.Result{}, err
 		}
 	}
-	return t.grade(ctx, ex)
+	return t.grade(ctx, ex, nil)
 }
 
 // grade checks a task under the same conditions as for a learner. A solution that does not meet them is an error.
-func (t *tester) grade(ctx context.Context, ex format.Exercise) (exercise.Result, error) {
+// simulation may be nil.
+func (t *tester) grade(
+	ctx context.Context, ex format.Exercise, simulation *exercise.Simulation,
+) (exercise.Result, error) {
 	l, err := t.running(ctx)
 	if err != nil {
 		return exercise.Result{}, err
 	}
+	l.Simulation = simulation
 	if failure := l.Unapplied(ctx, t.stage.Env, ex); failure != nil {
 		return exercise.Result{}, errors.New(failures(*failure))
 	}

@@ -156,7 +156,7 @@ func (s *Session) Attempt(ctx context.Context, ex format.Exercise, answer string
 	}
 
 	s.AcknowledgeSave(ex)
-	s.cards.trials.stop()
+	release := s.releaseLab(ex)
 	s.showView(ex)
 	if grader.NeedsLab(ex) {
 		s.nextImages.Pause()
@@ -169,10 +169,11 @@ func (s *Session) Attempt(ctx context.Context, ex format.Exercise, answer string
 	if s.question { // the measurement is the answer, whether the learner's number is right or not
 		s.answered()
 	}
-	if ex.Edit != nil { // what the lab did with the earlier files does not count
-		s.cards.restart()
+	grade, err := s.GradeAfter(ctx, ex, answer, release)
+	if grade.Ending != grader.Complete { // there is no card, and the next save must not wait for the lab
+		return false, err
 	}
-	grade, err := s.Grade(ctx, ex, answer)
+
 	s.cards.follow(recording.Attempt{Evidence: grade.Evidence, Result: grade.Result})
 	switch {
 	case grade.Passed():
@@ -186,4 +187,19 @@ func (s *Session) Attempt(ctx context.Context, ex format.Exercise, answer string
 		s.cards.restart()
 	}
 	return grade.Passed(), err
+}
+
+// releaseLab ends the trial that may be using the lab. For a task with files, it does not wait for that: the attempt
+// calls the result when it needs the lab, which is after its simulated checks.
+func (s *Session) releaseLab(ex format.Exercise) (wait func()) {
+	switch {
+	case ex.Edit == nil:
+		s.cards.trials.stop()
+		return func() {}
+	case s.cards.ended: // the card is about the earlier files
+		s.cards.restart()
+	default:
+		s.cards.trials.skipRunning()
+	}
+	return s.cards.restart // what the lab did with the earlier files does not count
 }

@@ -74,6 +74,7 @@ func TestLintChecksSolutionsAndChecksOfTheWholeTime(t *testing.T) {
 		{"node: web", "node: wbe", `no node "wbe"`},
 		{"{text: unnoticed,", "{text: T, expect: errors < 1%}, {text: unnoticed,", "make it the first one"},
 		{"text: moved,", "text: moved, steps: [{inject: [kill, web]}],", "leave out its faults"},
+		{"text: moved,", "text: moved, simulated: true,", "it needs an edit task without throughout"},
 	} {
 		t.Run(c.want, func(t *testing.T) { require.Regexp(t, c.want, lint(c.old, c.new).Error()) })
 	}

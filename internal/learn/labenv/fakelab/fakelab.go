@@ -30,6 +30,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
+	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
 
@@ -53,6 +54,9 @@ type Lab struct {
 	Reconfigures bool
 	// StartErr is the result of applying them.
 	StartErr error
+	// Simulates returns the exit code and the output of a command in a throwaway container. Without it, the engine has
+	// no such containers.
+	Simulates func(ctx context.Context, command []string) (int, string)
 	// Calls are the changes and commands so far.
 	Calls []string
 	Shown strings.Builder
@@ -131,6 +135,23 @@ func (f *Lab) Apply(ctx context.Context, r workspace.Request) error {
 
 // OutdatedServices returns Stale.
 func (f *Lab) OutdatedServices(context.Context, workspace.Lab) []string { return f.Stale }
+
+// WithBareNodes calls use with nodes that run Simulates.
+func (f *Lab) WithBareNodes(_ context.Context, _ workspace.Request, _ []string, use func(check.Nodes)) error {
+	if f.Simulates == nil {
+		return errors.ErrUnsupported
+	}
+	use(bareNodes{f})
+	return nil
+}
+
+type bareNodes struct{ lab *Lab }
+
+func (b bareNodes) Run(ctx context.Context, _ string, command []string, _ string, out io.Writer) (int, error) {
+	code, printed := b.lab.Simulates(ctx, command)
+	_, err := io.WriteString(out, printed)
+	return code, cmp.Or(ctx.Err(), err)
+}
 
 // HealLab removes the active faults.
 func (f *Lab) HealLab(ctx context.Context, _ workspace.Lab) error { return f.HealAll(ctx) }

@@ -33,7 +33,7 @@ const promptHelp = "" +
 	"- *Tab* completes a command or a file, and *Ctrl-P* and *Ctrl-N* recall earlier commands.\n" +
 	"- *↑*, *↓*, *Page Up* and *Page Down* scroll. *Enter* and *Space* show the next page of a long text.\n" +
 	"- *Esc* clears the line. At an empty line, it opens the lab's dashboard, and `9` returns.\n" +
-	"- *Ctrl-C* stops a running command, or else quits.\n"
+	"- *Ctrl-C* stops a running command or check, or else quits.\n"
 
 func (p prompt) Type(msg tea.Msg) tea.Cmd {
 	l, line := p.lesson, &p.lesson.Line
