@@ -413,10 +413,13 @@ exercises:
       all: true
       checks:
         - text: after an edit, readers get the text that the store has
+          simulated: true
           command: {node: app, run: [python3, /app/checks.py, edits], timeout: 30s}
         - text: a page that nobody edits stays cached for a minute
+          simulated: true
           command: {node: app, run: [python3, /app/checks.py, hits], timeout: 30s}
         - text: if the invalidation is missed, a page is stale for at most five minutes
+          simulated: true
           command: {node: app, run: [python3, /app/checks.py, failures], timeout: 30s}
         - text: the running application returns the latest of two edits
           steps:

@@ -379,6 +379,7 @@ exercises:
       all: true
       checks:
         - text: each order gets the right currency, and keeps what the client has chosen
+          simulated: true
           command: {node: functions, run: [python3, /checks/faas-decorator/checks.py, orders], timeout: 30s}
         - text: an order without a currency is accepted
           steps: # orders of an earlier attempt must not count

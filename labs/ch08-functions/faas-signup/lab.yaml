@@ -312,8 +312,10 @@ exercises:
       all: true
       checks:
         - text: a user without a name gets an email, even if mail rejects the first request
+          simulated: true
           command: {node: functions, run: [python3, /checks/faas-signup/checks.py, nameless], timeout: 30s}
         - text: a user with a name is still greeted by it
+          simulated: true
           command: {node: functions, run: [python3, /checks/faas-signup/checks.py, named], timeout: 30s}
         - text: the dead-letter queue is empty, and no new event ends up in it
           steps: &quiet
@@ -360,6 +362,7 @@ exercises:
       all: true
       checks:
         - text: each user gets one email and one subscription, whenever an attempt fails
+          simulated: true
           command: {node: functions, run: [python3, /checks/faas-signup/checks.py, repeats], timeout: 45s}
         - text: the host is killed, and all work is finished in the end
           steps:

@@ -302,8 +302,10 @@ exercises:
       all: true
       checks:
         - text: an increment is counted once, whenever a rival writes
+          simulated: true
           command: {node: tally-1, run: [python3, /app/check.py, rivals], timeout: 30s}
         - text: an increment is not counted twice if etcd's response is lost
+          simulated: true
           command: {node: tally-1, run: [python3, /app/check.py, failures], timeout: 30s}
         - text: no increment is lost if all three replicas write the same counter at the same time
           figure: lost increments

@@ -303,10 +303,13 @@ exercises:
       all: true
       checks:
         - text: under a steady load, there are enough slots, and few to spare
+          simulated: true
           command: {node: scaler, run: [python3, /app/checks.py, steady], timeout: 30s}
         - text: a backlog is cleared
+          simulated: true
           command: {node: scaler, run: [python3, /app/checks.py, backlog], timeout: 30s}
         - text: the slots go to zero, and come back
+          simulated: true
           command: {node: scaler, run: [python3, /app/checks.py, night], timeout: 30s}
         - text: in the lab, there are no slots without orders
           steps:

@@ -364,10 +364,13 @@ exercises:
       all: true
       checks:
         - text: after a failed request, the user gets exactly one email
+          simulated: true
           command: {node: mailer, run: [python3, /app/checks.py, retries], timeout: 45s}
         - text: a restart of the mailer causes no second email
+          simulated: true
           command: {node: mailer, run: [python3, /app/checks.py, restart], timeout: 45s}
         - text: no sign-up is mistaken for a retry
+          simulated: true
           command: {node: mailer, run: [python3, /app/checks.py, distinct], timeout: 45s}
         # Sign-ups pile up while an earlier version of the program is down.
         - text: in the lab, the mailer catches up with the waiting sign-ups
@@ -418,10 +421,13 @@ exercises:
       all: true
       checks:
         - text: the choices of a user cannot overtake each other
+          simulated: true
           command: {node: choices, run: [python3, /app/checks.py, together], timeout: 45s}
         - text: that is also true across a restart
+          simulated: true
           command: {node: choices, run: [python3, /app/checks.py, stable], timeout: 45s}
         - text: all partitions share the work
+          simulated: true
           command: {node: choices, run: [python3, /app/checks.py, spread], timeout: 45s}
         - text: in the lab, there are still two consumers
           figure: ready nodes of profiles

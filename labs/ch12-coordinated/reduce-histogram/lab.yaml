@@ -321,6 +321,7 @@ exercises:
           figure: buckets
           command: {node: worker-1, run: [sh, /etc/lab/alone.sh], match: 'verses in ([0-9]+) buckets', number: {max: 60}, timeout: 1m}
         - text: for another text, 60 buckets are enough to know every length from 100 to 2,000 to within 10 %
+          simulated: true
           command:
             node: worker-1
             run:

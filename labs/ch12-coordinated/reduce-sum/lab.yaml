@@ -239,6 +239,7 @@ exercises:
       all: true
       checks:
         - text: the map step squares the length of each verse, and the merge step adds up the squares
+          simulated: true
           command:
             node: worker-1
             run:

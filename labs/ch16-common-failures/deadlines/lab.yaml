@@ -212,10 +212,13 @@ exercises:
       all: true
       checks:
         - text: the gateway tells orders how long it will wait
+          simulated: true
           command: {node: gateway, run: [python3, /program/checks.py, gateway], timeout: 45s}
         - text: orders passes on the time that is left, and waits no longer than that
+          simulated: true
           command: {node: orders, run: [python3, /program/checks.py, orders], timeout: 45s}
         - text: the database rejects a query that would be too late, and executes the others
+          simulated: true
           command: {node: database, run: [python3, /program/checks.py, database], timeout: 45s}
         - text: at 30 requests per second, more than half of what the database can do is useful
           steps:

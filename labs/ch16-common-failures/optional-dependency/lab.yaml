@@ -238,8 +238,10 @@ exercises:
       all: true
       checks:
         - text: a page needs the catalogue, survives without recommendations, and keeps its timeout
+          simulated: true
           command: {node: shop, run: [python3, /program/checks.py, page], timeout: 45s}
         - text: four pages wait for slow recommendations, and the others go out without them
+          simulated: true
           command: {node: shop, run: [python3, /program/checks.py, crowds], timeout: 45s}
         - text: users get their pages while the recommendations are slow
           steps:

@@ -308,8 +308,10 @@ exercises:
       all: true
       checks:
         - text: retries still hide occasional failures, also after an outage
+          simulated: true
           command: {node: gateway, run: [python3, /program/checks.py, occasional], timeout: 45s}
         - text: during an outage, retries add only about a tenth to the load
+          simulated: true
           command: {node: gateway, run: [python3, /program/checks.py, outage], timeout: 45s}
         # With budgets, 20 requests cause 20 × 1.1³ = 26.6 queries. A reset fails a query whatever its timeout is.
         - text: while all queries fail, 20 requests per second cause only about a third more queries

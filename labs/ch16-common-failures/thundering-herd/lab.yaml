@@ -346,10 +346,13 @@ exercises:
       all: true
       checks:
         - text: a browser makes three attempts of two seconds, with growing pauses
+          simulated: true
           command: {node: browsers, run: [python3, /program/checks.py, pauses], timeout: 45s}
         - text: the attempts outlast an outage of 20 seconds, and users return soon after it
+          simulated: true
           command: {node: browsers, run: [python3, /program/checks.py, outage], timeout: 45s}
         - text: a crowd of 300 users does not come back all at once
+          simulated: true
           command: {node: browsers, run: [python3, /program/checks.py, crowd], timeout: 45s}
         # 10 new users per second, and those who came during the outage. The bound leaves room for chance.
         - text: with the short queue in web.yaml, more than 14 users per second get a page after a real outage, of whom only 10 are new
