@@ -39,7 +39,7 @@ func TestATaskCanBeTriedBesideItsRecordingForNoPoints(t *testing.T) {
 		r, docker := aloneIn(t, "retry-storm"), &startableEngine{Runner: f}
 		r.practice = &practice{env: labenv.Env{Console: f.Env().Console, Runner: docker}}
 		defer r.practice.stop()
-		r.At = slices.IndexFunc(r.items, func(it *item) bool { return it.is("budget") })
+		r.At = slices.IndexFunc(r.lecture.items, func(it *item) bool { return it.is("budget") })
 		task := r.item().Exercise
 		task.Checks()[0].Simulated = true
 		save := func(exit int, output string) {
