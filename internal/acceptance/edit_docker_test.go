@@ -102,17 +102,17 @@ func TestBrokenEditsAreUndoneInALaterDashboardAndTheLabKeepsItsChanges(t *testin
 
 func TestTheTryListFollowsThePortOfARestartedNode(t *testing.T) {
 	u := newUser(t, "port")
-	s := u.smallDashboard(t.TempDir(), "replicated-service")
+	s := u.smallDashboard(t.TempDir(), "caching-layer")
 	port := func() string {
 		state, err := u.client.State(t.Context(), u.name)
 		require.NoError(t, err)
-		at := slices.IndexFunc(state.Containers, func(c engine.Container) bool { return c.Service == "balancer" })
+		at := slices.IndexFunc(state.Containers, func(c engine.Container) bool { return c.Service == "cache" })
 		return strconv.Itoa(int(state.Containers[at].Ports[0].Host))
 	}
 
 	s.pressEntry("look up a number")
 	before := port()
-	u.run("lab", "restart", u.name, "balancer")
+	u.run("lab", "restart", u.name, "cache")
 	if port() == before {
 		t.Skip("this engine keeps the port")
 	}

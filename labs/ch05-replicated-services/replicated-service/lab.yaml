@@ -4,7 +4,7 @@ title: Load balancing and readiness probes
 chapter: 5
 pattern: replicated load-balanced service
 section: "Hands On: Creating a Replicated Service in Kubernetes"
-terms: [replication, load balancing, stateless, round robin, health check, readiness probe, liveness probe, N+1 redundancy, HAProxy]
+terms: [replication, load balancing, stateless, round robin, least connections, health check, readiness probe, liveness probe, N+1 redundancy, HAProxy]
 summary: HAProxy balances requests over three replicas of a dictionary. One starts slowly and one dies. Measure what a readiness probe and a spare replica are worth.
 
 services:
@@ -80,17 +80,22 @@ try:
     run: ddsctl lab scale dictionary=4
     undo: ddsctl lab scale dictionary=3
     about: the balancer finds it through DNS
-  - label: kill a replica
-    run: ddsctl fault inject kill dictionary-1
+  - label: slow a replica
+    run: ddsctl fault inject delay 'dictionary-2->balancer' --delay 200ms
+    about: its lookups take 300 ms instead of 100 ms
+  - {label: use least connections, variant: least-connections}
+  - run: ddsctl fault inject kill dictionary-1
     about: can the others handle the load?
-  - label: look up a number
-    run: curl -sS http://127.0.0.1:20500/42
+  - run: curl -sS http://127.0.0.1:20500/42
     about: the field "by" names the replica that responded
 
 variants:
   probe:
     about: the balancer checks whether each replica is ready, and sends lookups only to those that are
     files: {haproxy.cfg: haproxy-probe.cfg}
+  least-connections:
+    about: each lookup goes to the replica with the fewest lookups in progress
+    files: {haproxy.cfg: haproxy-leastconn.cfg}
 
 views:
   - name: replicas
@@ -189,6 +194,45 @@ lesson:
     moment:
       when: ["outcomes{from=balancer, to=dictionary, outcome=ok} > 200", "failures < 5", "faults > 0"]
       text: One replica is dead, and the survivors have enough capacity for all lookups.
+  - show: A slow replica
+    quantity: lookups by replica, with round robin
+    readings:
+      - {label: dictionary-1, value: "outcomes{from=balancer, to=dictionary-1, outcome=ok}", unit: /s}
+      - {label: slow dictionary-2, value: "outcomes{from=balancer, to=dictionary-2, outcome=ok}", unit: /s}
+      - {label: dictionary-3, value: "outcomes{from=balancer, to=dictionary-3, outcome=ok}", unit: /s}
+    conclusion: Round robin ignores how long lookups take. It skips the slow replica only while all of its ten connections are busy.
+    conclusion_if: [slow dictionary-2 > 20]
+    view: load
+    needs:
+      - until: errors{workload=readers} < 1% for 3s
+    window: 6s
+    claims:
+      - {text: lookups that go to dictionary-2, expect: "rate{from=balancer,to=dictionary-2} > 25/s"}
+      - {text: p99 of all lookups, expect: "p99{workload=readers} > 280ms"}
+    moment:
+      when: ["faults > 0", "p99 > 0.28", "succeeded > 60"]
+      window: 5s
+      text: One replica is slow, and the slowest lookups take about 300 ms.
+  - show: Least connections
+    quantity: lookups by replica, with least connections
+    readings:
+      - {label: dictionary-1, value: "outcomes{from=balancer, to=dictionary-1, outcome=ok}", unit: /s}
+      - {label: slow dictionary-2, value: "outcomes{from=balancer, to=dictionary-2, outcome=ok}", unit: /s}
+      - {label: dictionary-3, value: "outcomes{from=balancer, to=dictionary-3, outcome=ok}", unit: /s}
+    conclusion: The slow replica gets fewer lookups, but more than 1 % of them. So fewer users wait, and the p99 stays as high as before.
+    conclusion_if: [slow dictionary-2 < dictionary-1, slow dictionary-2 > 0]
+    view: load
+    variant: least-connections
+    needs:
+      - until: errors{workload=readers} < 1% for 3s
+    window: 6s
+    claims:
+      - {text: lookups that go to dictionary-2, expect: "rate{from=balancer,to=dictionary-2} < 25/s"}
+      - {text: p99 of all lookups, expect: "p99{workload=readers} > 280ms"}
+    moment:
+      when: ["faults > 0", "p99 > 0.28", "succeeded > 60"]
+      window: 5s
+      text: The slowest lookups still take about 300 ms.
 
 answers: answers.yaml
 exercises:
