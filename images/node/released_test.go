@@ -34,7 +34,6 @@ import (
 	"github.com/ddsctl/ddsctl/images/node/records"
 	"github.com/ddsctl/ddsctl/images/node/reduce"
 	"github.com/ddsctl/ddsctl/images/node/search/leaf"
-	"github.com/ddsctl/ddsctl/images/node/servicebroker"
 	"github.com/ddsctl/ddsctl/images/node/tally"
 	"github.com/ddsctl/ddsctl/images/node/tier"
 	"github.com/ddsctl/ddsctl/images/node/topz"
@@ -87,7 +86,6 @@ func services(t *testing.T) map[string]http.Handler {
 		"records":            new(records.Service).Handler(),
 		"reduce":             new(reduce.Coordinator).Handler(),
 		"search/leaf":        new(leaf.Leaf).Handler(),
-		"servicebroker":      new(servicebroker.Broker).Handler("test"),
 		"tally":              new(tally.Tally).Handler(),
 		"tier":               new(tier.Server).Handler(),
 		"topz":               new(topz.Sampler).Handler(),
@@ -106,6 +104,7 @@ var removedServices = []string{
 	"cacheaside",
 	"kafka/stage",
 	"search/root",
+	"servicebroker",
 }
 
 // variable is a part of a route that the client chooses, for example {name}.

@@ -154,6 +154,7 @@ var removedRoles = []string{
 	"node events sharder",
 	"node events splitter",
 	"node search root",
+	"node service-broker",
 }
 
 // removedFlags lists the released flags of roles that were removed when the last lab stopped using them.

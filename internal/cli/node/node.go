@@ -53,7 +53,6 @@ func NewCommand(con *console.Console) *cobra.Command {
 		newReduceCommand(con),
 		newPagerCommand(),
 		newResolverCommand(con),
-		newServiceBrokerCommand(con),
 		newSearchCommand(con),
 		newSignalCommand(),
 		newStressCommand(con),

@@ -4,22 +4,40 @@
 # built (`ddsctl image build`).
 name: service-broker
 
-x-node: &node
-  image: ddsctl/node
+x-hardened: &hardened
   networks: [lab]
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  mem_limit: 96m
-  pids_limit: 50
 
 services:
+  # Copies ddsctl into a volume and exits, so that `/ddsctl node ...` also works in the broker.
+  program:
+    <<: *hardened
+    image: ddsctl/node
+    command: [node, install, /data]
+    volumes: [program:/data]
+    mem_limit: 100m
+    pids_limit: 50
+
   broker:
-    <<: *node
+    <<: *hardened
+    image: ddsctl/python
     # Check each server once a second. After five failed checks in a row, treat it as dead.
-    command: [node, service-broker, --local, "mysql-1:3306", --check-every, 1s, --fall, "5"]
+    command: [python3, /app/broker.py, --local, "mysql-1:3306", --check-every, 1s, --fall, "5"]
     environment: {BROKER_ENVIRONMENT: local}
     ports: ["127.0.0.1:20320:3306", "127.0.0.1:20321:8080"]
+    configs:
+      - {source: broker, target: /app/broker.py}
+      - {source: discovery, target: /app/discovery.py}
+      - {source: plumbing, target: /app/plumbing.py}
+      - {source: proxy, target: /app/proxy.py}
+      - {source: settings, target: /app/settings.py}
+    volumes: ["program:/program:ro"]
+    depends_on:
+      program: {condition: service_completed_successfully}
+    mem_limit: 96m
+    pids_limit: 500 # two threads for each connection
     # A server that is down has no DNS name. With ndots:1, Docker reports that immediately and does not ask the host's name servers.
     dns_opt: ["ndots:1"]
     dns_search: ["."]
@@ -46,9 +64,15 @@ services:
       retries: 8
 
 configs:
+  broker: {file: ./broker.py}
+  discovery: {file: ./discovery.py}
+  plumbing: {file: ./plumbing.py}
+  proxy: {file: ./proxy.py}
+  settings: {file: ./settings.py}
   shop: {file: ./shop.sql}
 
 volumes:
+  program: {}
   local-1: {}
 
 networks:

@@ -24,7 +24,7 @@ cases:
       text: The database is ready, but the broker has no healthy server. Its page /status shows the step at which its checks fail.
       expect: ["nodes_ready{node=mysql-1} == 1"]
       run: [lab, exec, broker, /ddsctl, node, fetch, "http://127.0.0.1:8080/status"]
-      prints: 'lookup mysql-1.*server misbehaving'
+      prints: 'lookup mysql-1: Temporary failure in name resolution'
   - seed: 19
     level: hard
     variant: cloud

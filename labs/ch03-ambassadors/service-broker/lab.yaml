@@ -7,6 +7,7 @@ terms: [ambassador, service broker, service discovery, service registry, health 
 summary: An ambassador finds the application's database in any environment. Kill the database, and measure how long the failover takes.
 
 services:
+  program: {kind: install, role: init}
   broker:
     kind: service-broker
     role: ambassador
@@ -224,6 +225,23 @@ lesson:
     conclusion_if: [measured > baseline]
     code: Counting failed health checks
     view: servers
+  - show: No way back
+    quantity: the broker after mysql-1 has recovered
+    readings:
+      - {label: mysql-1 is healthy, match: '(?m)^mysql-1:3306 +(true|false)'}
+      - {label: the application uses, match: '(?m)^current +(\S+)'}
+    conclusion: The broker stays with the spare, because each switch closes all of the application's connections.
+    code: The broker's loop
+    view: servers
+    variant: cloud
+    needs:
+      - *list
+      - *healthy
+      - *list
+      - *moved
+    claims:
+      - {text: mysql-1 is healthy again, prints: '(?m)^mysql-1:3306 +true +0'}
+      - {text: the application stays on mysql-2, prints: '(?m)^current +mysql-2:3306'}
 
 answers: answers.yaml
 exercises:
@@ -368,7 +386,7 @@ exercises:
           steps:
             - *list
             - *healthy
-            # mysql-1 has to survive, because the broker's image has no shell.
+            # mysql-1 has to survive, because the commands below run in it.
             - run: {node: broker, run: [/ddsctl, node, etcd-client, --endpoints, "http://catalogue:2379", put, services/mysql, "mysql-2:3306 mysql-1:3306"]}
             - run: {node: broker, run: [/ddsctl, node, fetch, --until, '"current":"mysql-2:3306"', "http://127.0.0.1:8080/status"], timeout: 15s}
             - inject: [kill, mysql-2]
