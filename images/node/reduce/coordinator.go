@@ -29,6 +29,9 @@ type Options struct {
 	// shard.
 	Input  string
 	Shards int
+	// Planner is a command that prints the merges for the number of shards that is appended to it. Without one, the
+	// merges form a balanced tree.
+	Planner []string
 	// Folder is where runs are stored. Keep is the number of finished runs to keep.
 	Folder string
 	Keep   int
@@ -45,6 +48,7 @@ type Coordinator struct {
 	options Options
 
 	mu      sync.Mutex
+	planner planner
 	runs    map[int]*run
 	last    int           // number of the run that was ordered last
 	changed chan struct{} // closed when a run has finished
@@ -74,7 +78,40 @@ func New(o Options) (*Coordinator, error) {
 	if len(runs) > 0 {
 		c.last = slices.Max(slices.Collect(maps.Keys(runs)))
 	}
+	c.planner = planner{command: o.Planner, known: map[int][]Merge{}}
+	if err := c.planAgain(); err != nil {
+		return nil, err
+	}
 	return c, nil
+}
+
+// planAgain applies the planner, which may have changed, to the stored runs that have no result yet. It also tries the
+// planner, so that a mistake in it stops the coordinator at once.
+func (c *Coordinator) planAgain() error {
+	if _, err := c.planner.mergesOf(max(1, min(c.options.Shards, MaxShards))); err != nil {
+		return err
+	}
+	for _, r := range c.left() {
+		if len(r.parts) > 0 {
+			continue
+		}
+		if err := c.plan(r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// plan decides the merges of a run, and stores them. The caller holds mu.
+func (c *Coordinator) plan(r *run) error {
+	merges, err := c.planner.mergesOf(len(r.plan.Shards))
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(r.follow(merges), os.MkdirAll(r.folder, 0o700), r.save()); err != nil {
+		return fmt.Errorf("plan %s: %w", r.name(), err)
+	}
+	return nil
 }
 
 // Serve handles requests on listener until ctx ends.
@@ -118,8 +155,8 @@ func (c *Coordinator) Order() (string, error) {
 	now := time.Now()
 	r := &run{number: c.last + 1, plan: plan{Shards: shards}, parts: map[Part]int64{}, began: now, moved: now}
 	r.folder = filepath.Join(c.options.Folder, r.name())
-	if err := errors.Join(os.MkdirAll(r.folder, 0o700), r.save()); err != nil {
-		return "", fmt.Errorf("plan %s: %w", r.name(), err)
+	if err := c.plan(r); err != nil {
+		return "", err
 	}
 	c.last = r.number
 	c.runs[r.number] = r
@@ -234,6 +271,8 @@ type Status struct {
 	ResultBytes int64 `json:"result_bytes"`
 	// Seconds is the time from the start to the last partial result.
 	Seconds float64 `json:"seconds"`
+	// Levels is the longest sequence of merges in which each one needs the result of the one before.
+	Levels int `json:"levels"`
 }
 
 func (r *run) status() Status {
@@ -248,6 +287,7 @@ func (r *run) status() Status {
 		s.ReadBytes += shard.Size
 	}
 	s.ResultBytes = r.parts[r.whole()]
+	s.Levels = r.tree.levels[r.whole()]
 	for p, size := range r.parts {
 		if p.Mapped() {
 			s.MapBytes += size

@@ -59,7 +59,7 @@ func (c *Coordinator) items() []string {
 		if r.plan.GivenUp {
 			continue
 		}
-		for _, p := range Tree(len(r.plan.Shards)) {
+		for _, p := range r.tree.parts {
 			if r.due(p) {
 				names = append(names, r.name()+"."+p.String())
 			}
@@ -76,15 +76,17 @@ func (c *Coordinator) serveItem(w http.ResponseWriter, r *http.Request) {
 	p, err := parsePart(text)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if of := c.find(name); err != nil || of == nil || !of.known(p) {
+	of := c.find(name)
+	if err != nil || of == nil || !of.known(p) {
 		api.Refuse(w, http.StatusNotFound, errUnknown)
 		return
 	}
 	base := "/runs/" + name
 	step := Step{Step: "map", Inputs: []string{fmt.Sprint(base, "/shards/", p.From)}, Output: base + "/parts/" + p.String()}
 	if !p.Mapped() {
-		first, second := p.Halves()
-		step.Step, step.Inputs = "merge", []string{base + "/parts/" + first.String(), base + "/parts/" + second.String()}
+		m := of.tree.merges[p]
+		step.Step = "merge"
+		step.Inputs = []string{base + "/parts/" + m.First.String(), base + "/parts/" + m.Second.String()}
 	}
 	api.Say(w, http.StatusOK, step)
 }

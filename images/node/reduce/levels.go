@@ -1,7 +1,6 @@
 package reduce
 
 import (
-	"math/bits"
 	"strconv"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -48,7 +47,7 @@ func stepsOf(r *run, desc *prometheus.Desc) (all []prometheus.Metric) {
 	if r == nil {
 		return nil
 	}
-	for _, p := range Tree(len(r.plan.Shards)) {
+	for _, p := range r.tree.parts {
 		step, state := "merge", "blocked"
 		if p.Mapped() {
 			step = "map"
@@ -59,7 +58,7 @@ func stepsOf(r *run, desc *prometheus.Desc) (all []prometheus.Metric) {
 		case r.due(p):
 			state = "due"
 		}
-		level := strconv.Itoa(bits.Len(uint(p.To - p.From - 1)))
+		level := strconv.Itoa(r.tree.levels[p])
 		all = append(all, prometheus.MustNewConstMetric(desc, prometheus.GaugeValue, 1,
 			r.name(), level, step, strconv.Itoa(p.From), state))
 	}

@@ -18,6 +18,7 @@ type run struct {
 	folder string
 	number int
 	plan   plan
+	tree   tree
 	parts  map[Part]int64 // sizes in bytes
 	began  time.Time
 	moved  time.Time // when it started or received its last part
@@ -25,6 +26,8 @@ type run struct {
 
 type plan struct {
 	Shards []Shard `json:"shards"`
+	// Merges is empty for a balanced tree.
+	Merges []Merge `json:"merges,omitempty"`
 	// GivenUp means that the run made no progress and was abandoned.
 	GivenUp bool `json:"given_up,omitempty"`
 }
@@ -40,29 +43,24 @@ func (r *run) path(p Part) string { return filepath.Join(r.folder, p.String()) }
 
 // known reports whether a part belongs to the run, whether it exists yet or not.
 func (r *run) known(p Part) bool {
-	for whole := r.whole(); p.From >= whole.From && p.To <= whole.To; {
-		if p == whole {
-			return true
-		}
-		if whole.Mapped() {
-			return false
-		}
-		first, second := whole.Halves()
-		whole = first
-		if p.From >= second.From {
-			whole = second
-		}
-	}
-	return false
+	_, planned := r.tree.levels[p]
+	return planned
 }
 
-// due reports whether the part can be computed, because it is a shard or because both halves exist.
+// due reports whether a known part can be computed, because it is a shard or because both of its inputs exist.
 func (r *run) due(p Part) bool {
-	if p.Mapped() {
-		return true
+	m := r.tree.merges[p]
+	return p.Mapped() || (r.has(m.First) && r.has(m.Second))
+}
+
+// follow derives the run's steps from the merges.
+func (r *run) follow(merges []Merge) (err error) {
+	r.plan.Merges = merges
+	if len(merges) == 0 {
+		merges = balanced(r.whole())
 	}
-	first, second := p.Halves()
-	return r.has(first) && r.has(second)
+	r.tree, err = newTree(len(r.plan.Shards), merges)
+	return err
 }
 
 // save writes the plan.
@@ -105,6 +103,9 @@ func load(folder string, now time.Time) (map[int]*run, error) {
 		}
 		if err == nil {
 			err = json.Unmarshal(text, &r.plan)
+		}
+		if err == nil {
+			err = r.follow(r.plan.Merges)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", r.name(), err)

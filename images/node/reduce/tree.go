@@ -21,9 +21,9 @@ func (p Part) String() string { return fmt.Sprintf("%d-%d", p.From, p.To) }
 // Mapped reports whether the part is mapped from a shard and not merged from other parts.
 func (p Part) Mapped() bool { return p.To-p.From == 1 }
 
-// Halves returns the two parts from which this one is merged. The size of the first one is a power of two, so that runs
-// of all lengths have the same small parts.
-func (p Part) Halves() (first, second Part) {
+// halves returns the two parts from which a balanced tree merges this one. The size of the first one is a power of two,
+// so that runs of all lengths have the same small parts.
+func (p Part) halves() (first, second Part) {
 	middle := p.From + 1<<(bits.Len(uint(p.To-p.From-1))-1)
 	return Part{p.From, middle}, Part{middle, p.To}
 }
@@ -38,23 +38,6 @@ func parsePart(name string) (Part, error) {
 		return Part{}, fmt.Errorf("%q is not the name of a part", name)
 	}
 	return p, nil
-}
-
-// Tree returns all parts of a run with n shards: 2n-1 parts, each after
-// its halves. The last one is the result.
-func Tree(shards int) []Part {
-	var all []Part
-	var grow func(Part)
-	grow = func(p Part) {
-		if !p.Mapped() {
-			first, second := p.Halves()
-			grow(first)
-			grow(second)
-		}
-		all = append(all, p)
-	}
-	grow(Part{0, shards})
-	return all
 }
 
 // Shard is a piece of the input: a file, or a section of it in bytes.

@@ -16,7 +16,8 @@ func TestATreeHasEachShardOnceAndEachPartAfterItsHalves(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 70).Draw(t, "shards")
 		r := &run{plan: plan{Shards: make([]Shard, n)}, parts: map[Part]int64{}}
-		tree := Tree(n)
+		require.NoError(t, r.follow(nil))
+		tree := r.tree.parts
 		require.Len(t, tree, 2*n-1)
 		for _, p := range tree {
 			require.True(t, r.due(p), "%s comes before its halves", p)

@@ -32,6 +32,8 @@ func newReduceCoordinatorCommand(con *console.Console) *cobra.Command {
 	cmd.Args = command.Positional(cobra.ExactArgs(1))
 	flags := cmd.Flags()
 	flags.IntVar(&o.Shards, "shards", o.Shards, "number of shards per file; in a folder, each file is a shard")
+	flags.StringSliceVar(&o.Planner, "planner", nil,
+		"command that prints the merges, with commas between its words (default: a balanced tree)")
 	flags.StringVar(&o.Folder, "folder", o.Folder, "folder for partial results")
 	flags.IntVar(&o.Keep, "keep", o.Keep, "number of finished runs to keep")
 	flags.IntVar(&o.Pace, "pace", 0, "how many bytes per second to send of a shard (0: no limit)")

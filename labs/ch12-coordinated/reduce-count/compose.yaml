@@ -15,7 +15,7 @@ x-hardened: &hardened
   dns_search: ["."]
 
 services:
-  # Copies the workers' program into a volume and exits. The image with the text does not contain ddsctl.
+  # Copies ddsctl into a volume and exits. The images of the coordinator and the workers do not contain it.
   program:
     <<: *hardened
     image: ddsctl/node
@@ -28,15 +28,21 @@ services:
     image: ddsctl/corpus
     volumes: [corpus:/corpus]
 
-  # Divides the text into 16 parts, and stores their results. It sends the text slowly, as if from remote storage, so that you have time to
-  # break something.
+  # Divides the text into 16 parts, asks planner.py which results to merge, and stores the results. It sends the text slowly, as if from
+  # remote storage, so that you have time to break something.
   coordinator:
     <<: *hardened
-    image: ddsctl/node
-    command: [node, reduce, coordinator, --shards, "16", --pace, "300000", /corpus/kjv.txt]
+    image: ddsctl/python
+    command: [/ddsctl, node, reduce, coordinator, --shards, "16", --pace, "300000", --planner, "python3,/app/planner.py", /corpus/kjv.txt]
+    stop_signal: SIGTERM
     ports: ["127.0.0.1:21210:8080"]
-    volumes: ["corpus:/corpus:ro", "parts:/data"]
-    depends_on: {corpus: {condition: service_completed_successfully}}
+    configs:
+      - {source: planner, target: /app/planner.py}
+      - {source: plumbing, target: /app/plumbing.py}
+    volumes: ["program:/program:ro", "corpus:/corpus:ro", "parts:/data"]
+    depends_on:
+      program: {condition: service_completed_successfully}
+      corpus: {condition: service_completed_successfully}
     mem_limit: 192m
 
   # The unchanged work queue from chapter 10. It knows nothing about words.
@@ -68,6 +74,8 @@ services:
     mem_limit: 192m
 
 configs:
+  planner: {file: ./planner.py}
+  plumbing: {file: ./plumbing.py}
   count: {file: ./count.sh}
   alone: {file: ./alone.sh}
   saves: {file: ./saves.sh}

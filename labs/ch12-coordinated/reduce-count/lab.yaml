@@ -108,6 +108,9 @@ variants:
   combined:
     about: each map step runs a combiner, which adds up its own words first
     files: {count.sh: count_combined.sh}
+  chain:
+    about: the results are merged one after another into a running total, instead of as a tree
+    files: {planner.py: planner_chain.py}
 
 outcome:
   figures:
@@ -119,6 +122,8 @@ outcome:
       bad_if: "== 0"
       bad: "no step has finished for {time}"
       good: "steps finish at {value}"
+
+items: {title: steps, from: [queue]}
 
 views:
   - name: tree
@@ -190,6 +195,18 @@ lesson:
       window: 1s
       main: true
       text: The queue and the worker came back, and the interrupted run has finished.
+  - show: A chain instead of a tree
+    quantity: merges that must run one after another
+    readings:
+      - {label: in a tree, given: 4, unit: merges}
+      - {label: in a chain, match: 'levels +(\d+)', unit: merges}
+    conclusion: Both need 15 merges for the same counts, but in a chain no two merges can run at the same time.
+    conclusion_if: [in a chain == 15]
+    view: tree
+    variant: chain
+    claims:
+      - {text: each merge has waited for the one before, prints: '(?s)state +done.*levels +15'}
+      - {text: each word has the same count as on a single machine, prints: 'equal: 12544 different words, 791450 in all'}
 
 answers: answers.yaml
 exercises:

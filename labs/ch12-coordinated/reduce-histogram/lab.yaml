@@ -158,6 +158,8 @@ outcome:
       bad_if: "> 20"
       bad: "the median may be off by {value}"
 
+items: {title: steps, from: [queue]}
+
 views:
   - name: tree
     title: map and merge steps by run

@@ -113,6 +113,8 @@ outcome:
       bad_if: "> 0.5"
       bad: "the mean is off by {value} words"
 
+items: {title: steps, from: [queue]}
+
 views:
   - name: tree
     title: map and merge steps by run
