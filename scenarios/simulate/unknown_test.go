@@ -92,6 +92,16 @@ expect: [errors == 0%]
 	}
 }
 
+func TestLeastConnectionsIsNotSimulatedAsRoundRobin(t *testing.T) {
+	lab := open(t, "replicated-service", "least-connections")
+	scenario := decode(t, "lab: replicated-service\nphases: [{name: a, for: 2s}]\nexpect: [achieved > 0]")
+
+	r := run(t, lab, model.Of(lab), scenario)
+
+	assert.Equal(t, expect.Unknown, r.Verdict)
+	assert.Contains(t, r.Expectations[0].Why, "lacks the balancing by least connections")
+}
+
 func TestALabIsUnknownIfItDependsOnAMechanismThatIsNotSimulated(t *testing.T) {
 	for slug, why := range map[string]string{
 		"caching-layer":          "lacks the cache",

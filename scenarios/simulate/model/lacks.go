@@ -16,6 +16,7 @@ var unsimulated = []mechanism{
 	{kind: "cache-aside", name: "the cache"},
 	{kind: "functions", name: "the functions and their cold starts"},
 	{kind: "haproxy", setting: directive("use_backend"), name: "the routing rules"},
+	{kind: "haproxy", setting: directive(`balance\s+leastconn`), name: "the balancing by least connections"},
 	{kind: "model", name: "the batches and the loading of the model"},
 	{kind: "nginx", setting: directive("proxy_cache"), name: "the cache"},
 	{kind: "nginx", setting: directive("split_clients|hash"), name: "the routing rules"},
