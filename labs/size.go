@@ -46,6 +46,10 @@ func (l *Lab) checkSupported(service string, count int) error {
 
 	err := fmt.Errorf("%s supports at most %s of %s, not %d",
 		l.Slug, plural.Count(supported, "replica"), service, count)
+	if instead := l.Service(service).InsteadOfScaling; instead != "" {
+		return hint.Wrap(err, "%s", instead)
+	}
+
 	next := fmt.Sprintf("to use more, configure the services that call %s for them, and raise its max_replicas in %s",
 		service, FormatFile)
 	if l.Source == SourceCatalogue {

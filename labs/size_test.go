@@ -62,6 +62,21 @@ func TestALabRefusesMoreReplicasThanItSupports(t *testing.T) {
 	require.ErrorContains(t, lab.CheckScale(nil, counts{"balancer": 1_000_000_000}), "has more than 1000 replicas")
 }
 
+func TestScalingAMemberOfEtcdIsRefusedAndLeadsToTheClusterOfFour(t *testing.T) {
+	lab, err := labs.Open(t.Context(), "etcd-cluster", labs.Options{})
+	require.NoError(t, err)
+
+	err = lab.CheckScale(lab.Replicas(), map[string]int{"etcd-3": 2})
+	require.EqualError(t, err, "etcd-cluster supports at most 1 replica of etcd-3, not 2")
+	require.Regexp(t, `ddsctl lab up etcd-cluster --variant four.*"A fourth member"`, hint.Of(err))
+	require.Contains(t, lab.Guide(), "\n### A fourth member\n")
+	require.NoError(t, lab.CheckScale(map[string]int{"etcd-3": 0}, map[string]int{"etcd-3": 1}))
+
+	four, err := labs.Open(t.Context(), "etcd-cluster", labs.Options{Variant: "four"})
+	require.NoError(t, err)
+	require.Error(t, four.CheckScale(four.Replicas(), map[string]int{"etcd-4": 2}))
+}
+
 func TestAComposeFileBeyondTheSupportedReplicasGetsANote(t *testing.T) {
 	for replicas, notes := range map[int]int{2: 0, 3: 1} {
 		dir := fixture.Write(t, filepath.Join(t.TempDir(), "shop"), map[string]string{

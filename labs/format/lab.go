@@ -130,6 +130,8 @@ type Service struct {
 	// MaxReplicas is the highest number of nodes that the lab supports, such as the slots of its balancer. Scaling
 	// beyond it is refused. Default: no limit of its own.
 	MaxReplicas int `json:"max_replicas,omitempty" yaml:"max_replicas,omitempty" jsonschema:"minimum=1" wording:"true"`
+	// InsteadOfScaling is what to do instead of exceeding max_replicas. The refusal shows it as the next step.
+	InsteadOfScaling string `json:"instead_of_scaling,omitempty" yaml:"instead_of_scaling,omitempty" wording:"true"`
 	// Ready are conditions that must all hold, in addition to the healthcheck, before the service counts as ready.
 	Ready []Probe `json:"ready,omitempty" yaml:"ready,omitempty"`
 	// Stats is the source of the component's statistics, if it is not the usual one.

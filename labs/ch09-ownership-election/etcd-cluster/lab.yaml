@@ -7,7 +7,13 @@ terms: [consensus, Raft, quorum, leader election, replication, network partition
 summary: Three etcd members use Raft to elect a leader and replicate writes. You kill the leader and partition the network, measure how long nobody can write, and check every read.
 
 services:
-  etcd-1: &member {kind: etcd, role: member}
+  etcd-1: &member
+    kind: etcd
+    role: member
+    max_replicas: 1
+    instead_of_scaling: >-
+      each member needs its own name and vote; for four members, run `ddsctl lab up etcd-cluster --variant four`, as in
+      the guide's section "A fourth member"
   etcd-2: *member
   etcd-3: *member
   admin: {kind: etcdctl, role: your client, stats: {off: true}}
@@ -170,12 +176,10 @@ try:
   - label: isolate etcd-1
     run: ddsctl fault inject partition etcd-1 etcd-2,etcd-3
     about: a network partition; its clients can still reach it
-  - label: write via etcd-2
-    run: ddsctl lab exec admin etcdctl --endpoints etcd-2:2379 put time "$(date +%T)"
-    about: store the current time, which needs a quorum
-  - label: read each local copy
-    run: for n in 1 2 3; do echo "etcd-$n has time=$(ddsctl lab exec admin etcdctl --endpoints etcd-$n:2379 get time --consistency s --print-value-only)"; done
-    about: serializable reads need no quorum, and may be stale
+  - label: write, read each copy
+    run: ddsctl lab exec admin etcdctl --endpoints etcd-2:2379 put time "$(date +%T)"; for n in 1 2 3; do echo "etcd-$n has time=$(ddsctl lab exec admin etcdctl --endpoints etcd-$n:2379 get time --consistency s --print-value-only)"; done
+    about: a write via etcd-2 needs a quorum; local reads need none, and may be stale
+  - {label: run four members, variant: four}
 
 variants:
   fast:
@@ -197,6 +201,10 @@ variants:
       - {<<: *at, name: at-2, target: "etcd://etcd-2:2379", seed: 2}
       - {<<: *at, name: at-3, target: "etcd://etcd-2:2379", seed: 3}
       - {<<: *at, name: local-1, seed: 4, mix: [{operation: read, serializable: true}]}
+  four:
+    about: a new cluster of four members, whose quorum is three
+    compose: compose.four.yaml
+    services: {etcd-4: *member}
 
 views:
   - name: leader
@@ -302,6 +310,23 @@ lesson:
       when: ["role{role=leader} == 1", "succeeded{workload=at-*} > 0", "state{node=etcd-*, state=down} == 1"]
       window: 2s
       text: The leader was killed again. Another member has already taken over, and clients get responses.
+  - show: A fourth member
+    quantity: a write to a cluster of four
+    readings:
+      - {label: one member is dead, match: '(?m)^OK'}
+      - {label: two members are dead, match: 'Error: .*'}
+    conclusion: The quorum of four members is three. So they survive one failure, just as three members do.
+    view: leader
+    variant: four
+    needs:
+      - {run: *lead, within: 30s}
+      - until: errors{workload=at-1} < 1%
+    window: 2s
+    claims:
+      - {text: etcd-4 is a member, prints: 'started, etcd-4'}
+      - {text: three of four members commit a write, prints: '(?m)^OK'}
+      - {text: two of four members do not, prints: '(?m)^Error: .*(deadline exceeded|timed out)'}
+      - {text: requests of at-1 that fail, expect: "errors{workload=at-1} > 99%"}
 
 answers: answers.yaml
 exercises:
