@@ -115,3 +115,5 @@ shows('"current":""')
 report("the list is nonsense")
 print("health:", page("/healthz").status)
 print(*(line for line in page("/metrics").text.splitlines() if line.startswith("broker_server{")), sep="\n")
+sys.stdout.flush()
+os._exit(0)  # the broker's loop never ends, and would trip over a normal shutdown
