@@ -40,7 +40,7 @@ class _Handler(socketserver.BaseRequestHandler):
             with connect(address) as database:
                 _carry(client, database)
         except OSError as error:
-            print(f"cannot connect to {address}: {error}")
+            print(f"cannot connect to {address}: {error}\n", end="")  # one write, so that threads do not mix
         finally:
             with proxy.lock:
                 proxy.clients.remove(client)

@@ -205,6 +205,7 @@ lesson:
     view: load
     needs:
       - until: errors{workload=readers} < 1% for 3s
+      - {until: "p90{workload=readers} < 200ms", within: 90s} # the balancer keeps the address of a removed replica for a minute
     window: 6s
     claims:
       - {text: lookups that go to dictionary-2, expect: "rate{from=balancer,to=dictionary-2} > 25/s"}
