@@ -257,9 +257,7 @@ lesson:
       when: ["stat:stage_jobs_total_per_second{node=detect} > 0.3", "stat:worker_jobs_total_per_second{outcome=done} == 0", "faults > 0"]
       mark: detect runs
       text: detect is healthy and busy, but without tag, no item gets finished.
-  - exercise: remember
-    experiment: dead-stage
-    conclusion: Items are retried while the second stage is dead. With a checkpoint, they are not analysed again, and are finished sooner.
+  # Before the task, which restarts detect and so resets its counters.
   - show: Change the chain
     view: work
     needs:
@@ -272,6 +270,9 @@ lesson:
     conclusion_if: [of those repeated > 0]
     claims:
       - {text: detect has repeated analyses, prints: 'stage_redone_total [1-9]'}
+  - exercise: remember
+    experiment: dead-stage
+    conclusion: Items are retried while the second stage is dead. With a checkpoint, they are not analysed again, and are finished sooner.
 
 answers: answers.yaml
 exercises:
