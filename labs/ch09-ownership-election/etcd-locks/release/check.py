@@ -25,8 +25,10 @@ PROGRAM = Path(__file__).parent.with_name("lock.py")
 CANNOT_SIMULATE = 77
 
 MAX_REQUESTS = 10  # of a release, before each of which the owner is paused
+MAX_RESPONSES = 100  # that count as progress, so that an endless loop of requests is found
 MAX_RELEASE = 0.5  # seconds
 LONG_TERM = 10  # seconds, which are several leases
+SHORT_TERM = 1.5  # seconds, for one renewal with a real etcd, whose requests take real time
 RIVAL_TTL = 60  # seconds
 
 Own = Callable[[], None]
@@ -42,9 +44,11 @@ class Case:
     rival_name: str = "contender-9"
 
     began: float | None = None  # its first use of the vault
+    progressed: float = 0  # its latest use
     asked: float | None = None  # when it learned that it must hand over
     leases: list[int] = field(default_factory=list)
     requests: int = 0  # since then
+    responses: int = 0  # in the whole case
     rival: Key | None = None  # the lock of the other contender
 
     def fail(self, mistake: str) -> NoReturn:
@@ -61,6 +65,9 @@ class WatchedEtcd(Etcd):
                 expire()
 
         response = etcd.call(operation, request)
+        case.responses += 1
+        if case.responses <= MAX_RESPONSES:
+            harness.progress()  # a real etcd can be slow
         if operation == "lease/grant":
             case.leases.append(int(response["ID"]))
         return response
@@ -89,7 +96,12 @@ def use_vault(token: int) -> bool:
         case.fail("the owner used the vault after it had been asked to hand over the lock")
     if not lock or lock.value != NAME or lock.created != token:
         case.fail("the contender used the vault without the lock, or with another token")
+    if case.began is None or now() > case.progressed:
+        case.progressed = now()
+        harness.progress()
     case.began = now() if case.began is None else case.began
+    if now() > case.began + case.term + LONG_TERM:
+        case.fail("the owner does not call must_hand_over any more")
     return True
 
 
@@ -121,7 +133,8 @@ def play(own: Own, next_case: Case, taken: bool = False) -> Key | None:
 
 
 def frees(own: Own) -> None:
-    if play(own, Case(f"the owner works for {LONG_TERM} s, and then hands over the lock", term=LONG_TERM)):
+    term = SHORT_TERM if address else LONG_TERM
+    if play(own, Case(f"the owner works for {term} s, and then hands over the lock", term=term)):
         case.fail("the lock still exists after its release, so the next owner has to wait for the TTL")
     if (took := now() - (case.asked or 0)) > 2 * MAX_RELEASE:
         case.fail(f"the release took {took:.1f} s, but must free the lock at once")
