@@ -10,6 +10,14 @@ x-hardened: &hardened
   pids_limit: 50
 
 services:
+  # Copies ddsctl into a volume and exits, so that `/ddsctl node ...` also works in the root.
+  program:
+    <<: *hardened
+    image: ddsctl/node
+    command: [node, install, /data]
+    volumes: [program:/data]
+    mem_limit: 100m
+
   # Copies the text into the volume and exits.
   corpus:
     <<: *hardened
@@ -40,9 +48,12 @@ services:
     configs:
       - {source: root, target: /app/root.py}
       - {source: checks, target: /app/checks.py}
+    volumes: ["program:/program:ro"]
     dns_opt: ["ndots:1"]
     dns_search: ["."]
-    depends_on: {leaf: {condition: service_started}}
+    depends_on:
+      program: {condition: service_completed_successfully}
+      leaf: {condition: service_started}
     mem_limit: 256m
     pids_limit: 1000 # a thread for each client's connection
 
@@ -52,6 +63,7 @@ configs:
   checks: {file: ./checks.py}
 
 volumes:
+  program: {}
   corpus: {}
 
 networks:

@@ -7,6 +7,7 @@ terms: [tail latency, tail latency amplification, fan-out, scatter/gather, strag
 summary: Each leaf is rarely slow, but every query waits for fifty of them. Measure the tail latency with 1 to 50 leaves, and cut it with hedged requests.
 
 services:
+  program: {kind: install, role: init}
   corpus: {kind: corpus, role: job}
   leaf:
     kind: search

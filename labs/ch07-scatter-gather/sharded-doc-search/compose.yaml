@@ -20,6 +20,14 @@ x-leaf: &leaf
   mem_limit: 128m
 
 services:
+  # Copies ddsctl into a volume and exits, so that `/ddsctl node ...` also works in the root.
+  program:
+    <<: *hardened
+    image: ddsctl/node
+    command: [node, install, /data]
+    volumes: [program:/data]
+    mem_limit: 100m
+
   # Copies the text into the volume and exits.
   corpus:
     <<: *hardened
@@ -42,11 +50,13 @@ services:
     configs:
       - {source: root, target: /app/root.py}
       - {source: checks, target: /app/checks.py}
+    volumes: ["program:/program:ro"]
     # The name of a stopped container does not resolve. With ndots:1 the engine's DNS reports that at once instead of asking the host's name
     # servers.
     dns_opt: ["ndots:1"]
     dns_search: ["."]
     depends_on:
+      program: {condition: service_completed_successfully}
       leaf-1: {condition: service_started}
       leaf-2: {condition: service_started}
       leaf-3: {condition: service_started}
@@ -60,6 +70,7 @@ configs:
   checks: {file: ./checks.py}
 
 volumes:
+  program: {}
   corpus: {}
 
 networks:

@@ -7,6 +7,7 @@ terms: [scatter/gather, distributed search, document partitioning, term partitio
 summary: Each leaf holds a quarter of the documents, and gets every query. Kill one leaf, freeze another, and look at the results. Another design shards the index by word instead.
 
 services:
+  program: {kind: install, role: init}
   corpus: {kind: corpus, role: job}
   leaf-1: &leaf
     kind: search
