@@ -245,10 +245,7 @@ func (r *run) prepare(ctx context.Context, o Order) ([]format.Step, error) {
 		return nil, err
 	}
 	r.guard.Open(ctx)
-	if r.trial.Design == Designs(r.Experiment)[0].Label { // under its failure, the control may not respond at all
-		r.readResponses(ctx)
-	}
-	if err := r.carryOut(ctx, r.Needs); err != nil {
+	if err := r.meetNeeds(ctx); err != nil {
 		return nil, err
 	}
 	if o.AtRest && r.Needs == nil && !r.trial.Spared {
@@ -268,6 +265,23 @@ func (r *run) prepare(ctx context.Context, o Order) ([]format.Step, error) {
 		return nil, err
 	}
 	return r.Steps, nil
+}
+
+// meetNeeds carries out the experiment's needs. Under its failure, the control may not respond at all, so its healthy
+// responses are read here: after the first steps that only wait for the lab, and before those that arrange something.
+func (r *run) meetNeeds(ctx context.Context) error {
+	waits := 0
+	for waits < len(r.Needs) && r.Needs[waits].Until != "" {
+		waits++
+	}
+	if err := r.carryOut(ctx, r.Needs[:waits]); err != nil {
+		return err
+	}
+
+	if r.trial.Design == Designs(r.Experiment)[0].Label {
+		r.readResponses(ctx)
+	}
+	return r.carryOut(ctx, r.Needs[waits:])
 }
 
 // goesOn reports whether the failure of the previous trial is still in place, and nothing else.

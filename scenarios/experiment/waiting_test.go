@@ -1,6 +1,10 @@
 package experiment
 
 import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -8,8 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
+	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
 
 func TestAWaitSaysWhatItIsForAndHowLongItCanTake(t *testing.T) {
@@ -42,4 +48,32 @@ func TestAWaitSaysWhatItIsForAndHowLongItCanTake(t *testing.T) {
 			require.Nil(t, trial.Wait)
 		})
 	}
+}
+
+// readShop notes the shop's rate and whether its node is ready when responses are read for the first time.
+type readShop struct {
+	*shop
+
+	first string
+}
+
+func (s *readShop) Traffic(context.Context) (*client.Client, error) {
+	s.change(func() { s.first = cmp.Or(s.first, fmt.Sprint(s.node.Health, " at ", s.rate)) })
+	return nil, errors.ErrUnsupported
+}
+
+func TestTheControlsHealthyResponsesAreReadWhenTheLabIsReadyAndUntouched(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e, lab := deadShard(), &readShop{shop: newShop()}
+		e.Needs = []format.Step{{Until: "last(nodes_ready) >= 1"}, {Traffic: &format.TrafficStep{Rate: 60}}}
+		lab.node.Phase, lab.node.Health = engine.PhaseRunning, telemetry.HealthDown
+		seen := observe.Watch(t.Context(), lab, observe.Options{})
+		defer seen.Close()
+		recovered := func() { lab.node.Health = telemetry.HealthReady }
+		defer time.AfterFunc(5*time.Second, func() { lab.change(recovered) }).Stop()
+
+		_, err := Run(t.Context(), lab, seen, Order{Experiment: e, Trial: Trial{Design: "before"}}, func(Trial) {})
+		require.NoError(t, err)
+		require.Equal(t, fmt.Sprint(telemetry.HealthReady, " at ", usualRate), lab.first)
+	})
 }
