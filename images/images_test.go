@@ -3,6 +3,7 @@ package images
 import (
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -97,8 +98,9 @@ func TestWhatAnImageCopiesIsInItsFilesAndAllOfItIsCopied(t *testing.T) {
 			if source == "shared/" {
 				source = "shared.txt"
 			}
-			_, err := fs.Stat(FS(), name+"/"+strings.TrimSuffix(source, "/"))
+			found, err := fs.Glob(FS(), name+"/"+strings.TrimSuffix(source, "/"))
 			require.NoError(t, err, name)
+			require.NotEmpty(t, found, "%s: there is no %s", name, source)
 		}
 		files, err := fs.Glob(FS(), name+"/files/*")
 		require.NoError(t, err)
@@ -106,7 +108,7 @@ func TestWhatAnImageCopiesIsInItsFilesAndAllOfItIsCopied(t *testing.T) {
 			file = strings.TrimPrefix(file, name+"/")
 			require.Condition(t, func() bool {
 				for _, source := range sources {
-					if source == file || strings.TrimSuffix(source, "/") == "files" {
+					if matches, _ := path.Match(source, file); matches || strings.TrimSuffix(source, "/") == "files" {
 						return true
 					}
 				}

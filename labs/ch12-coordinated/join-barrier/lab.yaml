@@ -470,7 +470,7 @@ exercises:
           steps: [*patient]
           command: {<<: *ordered, run: [sh, /etc/lab/order.sh, "", flaky], match: '"state":"whole".*attempt 2'}
     hints:
-      - text: "Loop over `join.failures`. For each one, there are three cases: give up, call `failure.retry()`, or do nothing until a later call."
+      - text: "Loop over `join.failures`. For each one, there are three choices: give up, call `failure.retry()`, or do nothing until a later call."
       - text: Do not return `WAIT` from that loop. Another part may have failed too, and the lines below the loop still have to check the timeout.
       - text: |
           Replace the `if` about `join.failures` and its `return` with:
