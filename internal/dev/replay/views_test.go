@@ -103,8 +103,8 @@ func TestLanesAgreeWithTheVaultsLogOfOwners(t *testing.T) {
 func TestAWorkerThatDoesDuplicateWorkIsNeverIdleInTheLanes(t *testing.T) {
 	const (
 		step = "A job outlasts its lease"
-		// The job takes 10 s. The margins cover the interval between two Snapshots.
-		from, to = 2 * time.Second, 9 * time.Second
+		// The queue takes a moment to fetch the order. The job then takes 10 s, and its lease lasts 6 s.
+		startsWithin, watched = 5 * time.Second, 8 * time.Second
 	)
 	p := lessonOf(t, "video-thumbnailer")
 	log, _ := p.output(t, step, "lab logs")
@@ -113,12 +113,19 @@ func TestAWorkerThatDoesDuplicateWorkIsNeverIdleInTheLanes(t *testing.T) {
 	require.NotNil(t, first, log)
 	require.Contains(t, log, "late: the result of "+first[1])
 
-	var lane string
-	for age := from; age <= to; age += time.Second {
-		lane = regexp.MustCompile(`│ ` + first[1] + ` .*`).FindString(p.screen(t, ordered.Add(age)))
-		assert.Regexp(t, `(working|held over 3 s|busy, no lease) *│`, lane, "after %s", age)
+	row := regexp.MustCompile(`│ ` + first[1] + ` .*`)
+	lane := func(after time.Duration) string { return row.FindString(p.screen(t, ordered.Add(after))) }
+	busy := regexp.MustCompile(`(working|held over 3 s|busy, no lease) *│`)
+
+	began := 2 * time.Second // until then, the lane can still show an earlier job
+	for !busy.MatchString(lane(began)) {
+		began += time.Second
+		require.LessOrEqual(t, began, startsWithin)
 	}
-	assert.Regexp(t, `busy, no lease *│`, lane)
+	for after := began; after < began+watched; after += time.Second {
+		assert.Regexp(t, busy, lane(after), "after %s", after)
+	}
+	assert.Regexp(t, `busy, no lease *│`, lane(began+watched-time.Second))
 }
 
 // The audit reads the queue's items one by one; the view reads its metrics.

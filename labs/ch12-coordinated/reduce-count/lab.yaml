@@ -170,6 +170,7 @@ lesson:
     view: sizes
     moment:
       when: ["stat:reduce_map_bytes < 500000", "stat:reduce_read_bytes > 4000000"]
+      window: 1s
       mark: map output
       text: With the combiner, the maps write much less than they read.
   - exercise: made-twice
