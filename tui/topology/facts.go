@@ -139,8 +139,7 @@ func (n *node) marked() (facts []fact) {
 
 // failing returns the ways to write a fraction of failed requests.
 func failing(share float64) []string {
-	const everything = 0.995
-	if share >= everything {
+	if share >= 1 {
 		return []string{"all fail", "fails"}
 	}
 	percent := numfmt.Percent(share)

@@ -29,7 +29,7 @@ func TestACardShowsItsQuestionAndWhatDecidesIt(t *testing.T) {
 		"mysql-health/Fill the disk": `Which statements fail\? SELECT succeeds: orders: \d+ ` +
 			`UPDATE succeeds: rows changed: 1 INSERT fails: Error 1114 .* is full`,
 		"kafka-pubsub/Kill a consumer": `What happens to these orders\? .*lost: 0 orders .*more than once: [1-9]`,
-		"etcd-cluster/Cut off":         `a write\? succeed: 0/s .*get an error: 0/s .*hang until the timeout: [1-9]`,
+		"etcd-cluster/Cut off":         `a write\? succeed: 0/s .*an error: 0[.\d]*/s .*until the timeout: [1-9]\d`,
 		"faas-2fa/The gateway is down": `which code\? new logins: [\d.]+/s .*new codes stored: [1-9]\d`,
 
 		"reduce-count/A worker and the queue die": `words count\? .*machine: 791450 words .*crash: 791450 words`,

@@ -262,8 +262,8 @@ lesson:
       - {label: succeed, value: "succeeded{workload=at-1}", unit: /s}
       - {label: get an error, value: "failures{workload=at-1, kind!=timeout}", unit: /s}
       - {label: hang until the timeout, value: "failures{workload=at-1, kind=timeout}", unit: /s}
-    conclusion: Without a quorum, etcd-1 cannot commit a write, and does not refuse it either. The other two members keep working.
-    conclusion_if: [succeed == 0, get an error == 0, hang until the timeout > 0]
+    conclusion: Without a quorum, etcd-1 cannot commit a write, and hardly ever refuses one. The other two members keep working.
+    conclusion_if: [succeed == 0, get an error < 1, hang until the timeout > 10]
     view: clients
     needs:
       - run: {node: etcd-2, run: [/ddsctl, node, etcd-client, --command-timeout, 20s, move-leader, etcd-2], timeout: 25s}
