@@ -33,7 +33,8 @@ func logged(m *Model, lines ...string) {
 		fields := strings.SplitN(line, " ", 3)
 		after, _ := time.ParseDuration(fields[0] + "s")
 		service, _, _ := strings.Cut(fields[1], "-")
-		batch = append(batch, pane.LogLine{Node: fields[1], Service: service, Written: start.Add(after), Text: fields[2]})
+		batch = append(batch,
+			pane.LogLine{Node: fields[1], Service: service, Written: start.Add(after), Text: fields[2]})
 	}
 	settle(m, m.take(batch))
 	m.Frame()

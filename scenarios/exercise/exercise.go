@@ -204,7 +204,8 @@ type Check struct {
 	Points   float64        `json:"points"`
 	// Accurate reports whether a predicted number is well within its tolerance, and not merely close enough.
 	Accurate bool `json:"-"`
-	// Unsimulated is set if a simulated check lacks something that the program uses. It then has no part in the verdict.
+	// Unsimulated is set if a simulated check lacks something that the program uses. It then has no part in the
+	// verdict.
 	Unsimulated bool `json:"-"`
 
 	guess    string           // a predicted number as Text shows it, or ""

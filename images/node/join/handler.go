@@ -144,7 +144,8 @@ func (s *Server) servePart(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	recorded, err := s.barrier.Add(r.PathValue("join"), r.PathValue("part"), result)
-	if recorded && err == nil && s.program == nil { // without a program, the last part ends its join before the response
+	// Without a program, the last part ends its join before the response.
+	if recorded && err == nil && s.program == nil {
 		err = s.barrier.Review(barrier.FollowPolicy)
 	}
 	acknowledge(w, recorded, err)

@@ -263,11 +263,11 @@ exercises:
   - id: hand-over
     title: Hand over the lock
     text: |
-      One of the three contenders owns the lock. Have it handed over to `contender-3`. The previous owner must release the lock itself, and all
-      three must be running afterwards. If `contender-3` is the owner already, hand the lock to another one first.
+      Have the lock handed over to `contender-3`. Its owner must release it, and all three contenders must keep running. If `contender-3` is
+      the owner already, hand the lock to another one first.
 
-      The contenders keep reading the key `locks/vault/next`. If it names one of them, the owner releases the lock, and the others let that one
-      go first. `ddsctl lab exec admin etcdctl --help` lists what you can do with keys.
+      The contenders keep reading the key `locks/vault/next`. If it names one of them, the owner releases the lock, and that one goes first.
+      `ddsctl lab exec admin etcdctl --help` lists what you can do with keys.
     do:
       all: true
       checks:
