@@ -108,7 +108,7 @@ func TestMenusLeadToQuestionsAndSolutions(t *testing.T) {
 	r.keys("d", down, down)
 	r.shows("▶ 3 .* solution")
 	r.keys(enter)
-	r.shows(`- \w.*\{after: 0s.*\}`, `\+ \w.*\{after: 150ms.*\}`, "Enter run the lab")
+	r.shows(`- HEDGE_AFTER = None`, `\+ HEDGE_AFTER = 0\.15`, "Enter run the lab")
 	r.keys("n")
 	r.shows("2/2", "first vote is open")
 }

@@ -26,7 +26,7 @@ holder-dies:
     high: The other contenders read the key ten times per second. Does the lease start at the crash, or earlier?
   explanation: |
     Between 2 and 3.5 seconds: the TTL, minus the age of the last renewal, plus up to half a second until etcd notices the expiry.
-    The others find out almost at once, because they read the key ten times per second.
+    The others find out almost at once, because they read the key ten times per second. The lab measures until the new owner uses the vault, which adds a few tenths of a second.
 
     So the TTL determines how long failover takes. A shorter lease makes it faster, but it needs more renewals and
     makes it more likely that an owner loses the lock while it is still alive.
