@@ -91,8 +91,9 @@ var (
 
 // Keys for the items of queues, topics and barriers.
 var (
-	Items = Define("t", "t", "list them; again: single requests", Lab|Tracked)
-	Send  = Define("n", "n", "in the list: send one, and follow it", Live|Tracked)
+	Items    = Define("t", "t", "list them; again: single requests", Lab|Tracked)
+	Send     = Define("n", "n", "in the list: send one, and follow it", Live|Tracked)
+	Troubled = Define("e", "e", "", Lab|Tracked)
 )
 
 // Keys that move through time.

@@ -59,7 +59,7 @@ func (p *items) Status() page.Status {
 	if p.followed != "" {
 		return page.Status{ShowsLogs: true, Hints: append(hints, keymap.Enter.As("whole line"))}
 	}
-	hints = slices.Concat([]keymap.Hint{keymap.Enter.As("history"), keymap.Failed.As("trouble")}, hints)
+	hints = slices.Concat([]keymap.Hint{keymap.Enter.As("history"), keymap.Troubled.As("trouble")}, hints)
 	return page.Status{ShowsLogs: true, Filter: p.filter, Hints: append(hints, keymap.Filter.As("filter"))}
 }
 
@@ -79,7 +79,7 @@ func (p *items) Keys() []keymap.Binding {
 		overlay.Filter(p.Screen, &p.filter)
 	}
 	return append(p.Motions(p.list.Go), send,
-		keymap.On(keymap.Failed, narrow),
+		keymap.On(keymap.Troubled, narrow),
 		keymap.On(keymap.Filter, filter),
 		keymap.On(keymap.Enter, p.followMarked).If(len(p.rows) > 0).Or("there is no item yet"),
 		p.list.UnmarkKey(),
