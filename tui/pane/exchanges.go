@@ -56,11 +56,7 @@ func Requests(r cell.Region, rows []RequestRow, scroll *Scroll) {
 		columns = columns[:len(columns)-1]
 	}
 	columns = slices.Insert(columns, 3, text("OPERATION", operation, 0, cell.Plain, operationOf))
-	first, selected := scroll.fromEnd(len(rows), r.H-1), -1
-	if scroll.Row > 0 {
-		selected = len(rows) - scroll.Row
-	}
-	table(r, columns, len(rows), selected, &Scroll{Back: first})
+	first := tailTable(r, columns, len(rows), scroll)
 	for y, row := range rows[first:min(first+max(r.H-1, 0), len(rows))] {
 		if row.Fault != "" {
 			x := columns[0].width + 3

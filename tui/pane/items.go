@@ -115,11 +115,7 @@ func Items(r cell.Region, items []Item, scroll *Scroll) {
 		}),
 	}
 
-	first, selected := scroll.fromEnd(len(items), r.H-1), -1
-	if scroll.Row > 0 {
-		selected = len(items) - scroll.Row
-	}
-	table(r, columns, len(items), selected, &Scroll{Back: first})
+	tailTable(r, columns, len(items), scroll)
 }
 
 // ItemHistory draws one row for each event of an item, with the newest at the bottom.
@@ -149,11 +145,7 @@ func ItemHistory(r cell.Region, item Item, scroll *Scroll) {
 	}
 	columns[len(columns)-1].grow = true
 
-	first, selected := scroll.fromEnd(len(events), r.H-1), -1
-	if scroll.Row > 0 {
-		selected = len(events) - scroll.Row
-	}
-	table(r, columns, len(events), selected, &Scroll{Back: first})
+	tailTable(r, columns, len(events), scroll)
 }
 
 // Explanation returns the detail of the event, and how many events are missing before it.

@@ -79,6 +79,16 @@ func table(r cell.Region, columns []column, rows, selected int, scroll *Scroll) 
 	return first
 }
 
+// tailTable is like table for a list that follows new entries, whose marked row is counted from its end.
+func tailTable(r cell.Region, columns []column, rows int, scroll *Scroll) (first int) {
+	first, selected := scroll.fromEnd(rows, r.H-1), -1
+	if scroll.Row > 0 {
+		selected = rows - scroll.Row
+	}
+	table(r, columns, rows, selected, &Scroll{Back: first})
+	return first
+}
+
 // fit leaves out columns until the others have enough room, and distributes the remaining width among those that grow.
 func fit(columns []column, width int) []column {
 	out := append([]column(nil), columns...)
