@@ -91,9 +91,9 @@ linters:
           allow: [$gostd, github.com/ddsctl/ddsctl/internal/cli$]
         the-parts-of-labs-are-below-it:
           list-mode: lax
-          files: ["${config-path}/labs/internal/**", "!$test", "!${config-path}/labs/internal/fixture/**"]
+          files: ["${config-path}/labs/code/internal/**", "!$test", "!${config-path}/labs/code/internal/fixture/**"]
           deny:
-            - { pkg: github.com/ddsctl/ddsctl/labs$, desc: "labs imports its internal packages: let it pass in what you need" }
+            - { pkg: github.com/ddsctl/ddsctl/labs/code/labs$, desc: "labs imports its internal packages: let it pass in what you need" }
         only-the-root-of-tui-knows-the-pages:
           list-mode: lax
           files: ["${config-path}/tui/*/**"]

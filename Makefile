@@ -305,7 +305,7 @@ calls-test: setup ##[2 h] let `ddsctl explore --calls` find planted flaws, and r
 	DDSCTL_CALLS_TEST=1 go test ./internal/acceptance -run '^TestCallsOf($(subst $(COMMA),|,$(ONLY)))' -count=1 -parallel 2 -timeout 210m -v
 
 .PHONY: stall-test
-stall-test: setup build ##[unknown] run the tests of `make test` on busy processors, and stop them for 300 ms now and then (PKG=./labs for some; Linux)
+stall-test: setup build ##[unknown] run the tests of `make test` on busy processors, and stop them for 300 ms now and then (PKG=./labs/code/labs for some; Linux)
 	.ci/tests/stall $(GO_TEST) -count=1 -skip $(SLOW_TESTS)'|^TestLabs$$' $(or $(PKG),./...)
 
 APPS ?= all
@@ -367,7 +367,7 @@ offline-test: setup ##[unknown] start labs from the file of `ddsctl image export
 WINDOWS ?= quick engine short
 
 .PHONY: windows-test
-windows-test: setup ##[unknown] test the Windows program under Wine, also with the engine (WINDOWS=quick, or WINDOWS=short PKG=./labs, for less; needs root)
+windows-test: setup ##[unknown] test the Windows program under Wine, also with the engine (WINDOWS=quick, or WINDOWS=short PKG=./labs/code/labs, for less; needs root)
 	PKG="$(PKG)" .ci/platforms/windows $(WINDOWS)
 
 .PHONY: arm64-test

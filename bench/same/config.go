@@ -15,7 +15,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"github.com/ddsctl/ddsctl/labs/compose"
+	"github.com/ddsctl/ddsctl/labs/code/compose"
 )
 
 // outcome is how ddsctl loads a project, compared with Docker Compose. It is a row of the table.

@@ -30,7 +30,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/ddsctl/ddsctl/internal/console/exit"
-	"github.com/ddsctl/ddsctl/labs/compose/composetest"
+	"github.com/ddsctl/ddsctl/labs/code/compose/composetest"
 	"github.com/ddsctl/ddsctl/runtime/engine/kubernetes/kubetest"
 )
 

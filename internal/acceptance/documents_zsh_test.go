@@ -16,7 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/cli"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/labs/code/guidetext"
 )
 
 const programs = `(?:[A-Z_]+=\S* )*(?:bin/)?` +

@@ -8,7 +8,7 @@ import (
 	"unicode"
 
 	"github.com/ddsctl/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
 

@@ -19,7 +19,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/labtest"
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )

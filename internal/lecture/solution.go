@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/labs/code/guidetext"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 // editedFiles are the files of a lab with the solutions of the tasks so far.

@@ -12,7 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/lecture/poll"
-	"github.com/ddsctl/ddsctl/labs/answer"
+	"github.com/ddsctl/ddsctl/labs/code/answer"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 // LabTools are the programs in a lab's nodes that a line can call by their names.

@@ -3,7 +3,7 @@ package workspace
 import (
 	"sync"
 
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 // Adjusted holds the definitions of running labs that differ from their files, such as a brief with a learner's design.

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/console/exit"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/runtime/engine/kubernetes"
 	"github.com/ddsctl/ddsctl/runtime/forward"
 	"github.com/ddsctl/ddsctl/runtime/lock"

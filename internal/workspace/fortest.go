@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/scenarios/copies"
 )
 

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/origin"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
+	"github.com/ddsctl/ddsctl/labs/code/origin"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/paths"
 	"github.com/ddsctl/ddsctl/runtime/engine"

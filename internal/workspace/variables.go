@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // SayTraffic says what the user should know before workloads start: their warnings, and which environment variables

@@ -11,7 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/redact"
 )
 
-// The cases for whole projects are in labs/testdata/secrets.yaml.
+// The cases for whole projects are in labs/code/labs/testdata/secrets.yaml.
 
 func knowing(secrets ...string) *redact.Filter {
 	var f redact.Filter

@@ -1,5 +1,5 @@
 // Package egress describes what a private copy may reach outside itself, and the connections that it was refused.
-// labs/origin marks a copy as closed, and runtime/launch acts on the mark (ADR 16).
+// labs/code/origin marks a copy as closed, and runtime/launch acts on the mark (ADR 16).
 package egress
 
 import (

@@ -9,7 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
-// The cases for variables, commands and files are in labs/testdata/secrets.yaml.
+// The cases for variables, commands and files are in labs/code/labs/testdata/secrets.yaml.
 
 func TestTheFilterKnowsTheCredentialsInOptionsHooksAndInlineConfigs(t *testing.T) {
 	web := types.ServiceConfig{

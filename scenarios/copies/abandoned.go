@@ -8,7 +8,7 @@ import (
 	"os"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/labs/origin"
+	"github.com/ddsctl/ddsctl/labs/code/origin"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/lock"

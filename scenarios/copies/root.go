@@ -10,7 +10,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/ddsctl/ddsctl/labs/origin"
+	"github.com/ddsctl/ddsctl/labs/code/origin"
 	"github.com/ddsctl/ddsctl/lib/filetree"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"

@@ -27,7 +27,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/shellword"
 	"github.com/ddsctl/ddsctl/lib/stoppable"

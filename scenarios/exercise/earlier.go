@@ -10,7 +10,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 )
 
 // earlierJSON contains, by "LAB/EXERCISE", the criteria of released exercises that are graded differently today.

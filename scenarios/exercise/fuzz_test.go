@@ -5,8 +5,8 @@ import (
 	"math"
 	"testing"
 
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 // FuzzGrade checks that any evidence from a student gets a grade between zero and the worth of the exercise.

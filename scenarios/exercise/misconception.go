@@ -1,6 +1,6 @@
 package exercise
 
-import "github.com/ddsctl/ddsctl/labs/format"
+import "github.com/ddsctl/ddsctl/labs/code/format"
 
 // Misconception returns the author's sentence for the wrong answer that Grade has found, or "" if there is none.
 func (r Result) Misconception(ex format.Exercise) string {

@@ -3,8 +3,8 @@ package experiment
 import (
 	"slices"
 
-	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/trylist"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/trylist"
 )
 
 // maxEdits is the number of rows of edits that a Log keeps.

@@ -3,7 +3,7 @@ package experiment
 import (
 	"cmp"
 
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 )
 
 // Standing is how a design ranks against another one.

@@ -3,8 +3,8 @@ package experiment
 import (
 	"slices"
 
-	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/trylist"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/trylist"
 )
 
 // Declared is what a replay needs to know about an experiment and its lab.

@@ -3,7 +3,7 @@ package experiment
 import (
 	"slices"
 
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 )
 
 // Table has the latest trial of each design of an experiment.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // Explored is a lab that has been explored.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/guidetext"
 )
 
 // Screen shows texts and asks the learner.

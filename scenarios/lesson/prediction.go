@@ -3,8 +3,8 @@ package lesson
 import (
 	"strconv"
 
-	"github.com/ddsctl/ddsctl/labs/answer"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/answer"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 )
 
 // Predicted returns the number that a line stands for, in the unit of the question. It returns false if the exercise does

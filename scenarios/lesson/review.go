@@ -3,7 +3,7 @@ package lesson
 import (
 	"context"
 
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 )
 
 // isDone reports whether the learner returns to an exercise whose explanation they have earned. After a restart of the

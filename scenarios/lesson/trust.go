@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 // NeedsTrust reports whether the commands of a lab's lesson run only with --trust: the lab is from a folder, and they

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/labs/code/guidetext"
 )
 
 // WithoutAnswers returns a guide without the parts that answer its questions: what its commands print, what to watch,

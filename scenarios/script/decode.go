@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/diag"
-	"github.com/ddsctl/ddsctl/labs/strict"
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/diag"
+	"github.com/ddsctl/ddsctl/labs/code/strict"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/spelling"
 	"github.com/ddsctl/ddsctl/runtime/fault"

@@ -9,13 +9,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/labs/strict/schematest"
+	"github.com/ddsctl/ddsctl/labs/code/strict/schematest"
 )
 
 var update = flag.Bool("update", false, "rewrite comments.json")
 
 func TestTheCommentsAreThoseOfTheTypes(t *testing.T) {
-	folders := []string{"scenarios/script", "scenarios/figure", "scenarios/history/drive", "labs/workload", "labs/format"}
+	folders := []string{"scenarios/script", "scenarios/figure", "scenarios/history/drive", "labs/code/workload", "labs/code/format"}
 	schematest.Comments(t, reflect.TypeFor[Scenario](), "../..", folders, *update)
 }
 

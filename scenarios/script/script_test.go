@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/labs/diag"
+	"github.com/ddsctl/ddsctl/labs/code/diag"
 )
 
 const good = `

@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/labs/diag"
-	"github.com/ddsctl/ddsctl/labs/namecheck"
+	"github.com/ddsctl/ddsctl/labs/code/diag"
+	"github.com/ddsctl/ddsctl/labs/code/namecheck"
 )
 
 // Setting is what the steps and expectations of a scenario can refer to.

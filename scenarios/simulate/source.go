@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/scenarios/internal/generate"
 	"github.com/ddsctl/ddsctl/scenarios/simulate/internal/queueing"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"

@@ -3,7 +3,7 @@ package traffic
 import (
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
 )
 

@@ -1,7 +1,7 @@
 package traffic
 
 import (
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // change applies a valid change.

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"unicode"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
 )
 

@@ -3,7 +3,7 @@ package traffic
 import (
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/due"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"

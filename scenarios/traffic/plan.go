@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/scenarios/internal/generate"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/protocol"
 )

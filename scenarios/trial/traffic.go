@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // readTimeout limits the wait for a traffic client that may be paused.

@@ -16,7 +16,7 @@ import (
 
 	"github.com/clipperhouse/displaywidth"
 
-	"github.com/ddsctl/ddsctl/labs/export"
+	"github.com/ddsctl/ddsctl/labs/code/export"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/layout"
 	"github.com/ddsctl/ddsctl/lib/draw/matrix"

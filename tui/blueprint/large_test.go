@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/labs/export"
+	"github.com/ddsctl/ddsctl/labs/code/export"
 )
 
 func TestAPictureGrowsWithItsNodesAndLinks(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/ddsctl/ddsctl/labs/export"
+	"github.com/ddsctl/ddsctl/labs/code/export"
 	"github.com/ddsctl/ddsctl/lib/property"
 	"github.com/ddsctl/ddsctl/tui/blueprint"
 )

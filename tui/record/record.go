@@ -9,7 +9,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 

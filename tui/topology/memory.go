@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/series"
+	"github.com/ddsctl/ddsctl/labs/code/series"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/diagram"
 	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"

@@ -40,7 +40,7 @@ func TestContendersHandOverTheLockWhenAskedAndWhenStopped(t *testing.T) {
 	for name, program := range map[string]string{
 		"locks":   locksLab + "/lock.py",
 		"leases":  leasesLab + "/owner_careful.py",
-		"asyncio": "../../../labs/testdata/programs/asyncio_owner.py",
+		"asyncio": "../../../labs/code/testdata/programs/asyncio_owner.py",
 	} {
 		t.Run(name, func(t *testing.T) { runWithEtcd(t, fmt.Sprintf("hand_over(etcd, %q)", program)) })
 	}

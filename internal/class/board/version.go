@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/class"
-	numbers "github.com/ddsctl/ddsctl/labs/answer"
-	"github.com/ddsctl/ddsctl/labs/format"
+	numbers "github.com/ddsctl/ddsctl/labs/code/answer"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 )
 
 // Version is a lab as it was from some time on.

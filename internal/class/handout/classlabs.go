@@ -13,8 +13,8 @@ import (
 	"github.com/adrg/xdg"
 
 	"github.com/ddsctl/ddsctl/internal/class"
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )

@@ -16,7 +16,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/class"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/hint"
 )
 

@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 
 	"github.com/ddsctl/ddsctl/internal/class"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/client"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 func TestAStudentFetchesOnlyAnAssignedLab(t *testing.T) {

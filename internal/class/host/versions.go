@@ -16,8 +16,8 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/internal/class/server"
 	"github.com/ddsctl/ddsctl/internal/class/store"
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 // versions finds the exercises of each version of the lecturer's labs. Those of the catalogue have the version "".

@@ -16,7 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class/classfile"
 	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/internal/class/host"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 

@@ -16,7 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/design"
 	"github.com/ddsctl/ddsctl/internal/run/scenario"
 	"github.com/ddsctl/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
 

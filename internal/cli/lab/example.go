@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 // example is the lab that `ddsctl lab init DIR` writes. Its Compose file has no name, so each lab that starts from it

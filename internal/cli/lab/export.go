@@ -12,13 +12,13 @@ import (
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/diag"
-	"github.com/ddsctl/ddsctl/labs/export"
+	"github.com/ddsctl/ddsctl/labs/code/diag"
+	"github.com/ddsctl/ddsctl/labs/code/export"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/tui/blueprint"
 )
 
-// formatSVG is separate from the formats of labs/export because it is drawn by the tui packages.
+// formatSVG is separate from the formats of labs/code/export because it is drawn by the tui packages.
 const formatSVG = "svg"
 
 func newExportCommand(ws *workspace.Workspace) *cobra.Command {

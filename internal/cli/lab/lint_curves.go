@@ -6,9 +6,9 @@ import (
 	"path/filepath"
 
 	"github.com/ddsctl/ddsctl/internal/learn/recording/builtin"
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/diag"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/diag"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 

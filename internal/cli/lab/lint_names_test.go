@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/diag"
+	"github.com/ddsctl/ddsctl/labs/code/diag"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 func findingsIn(t *testing.T, dir string) diag.Problems {

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/compose"
+	"github.com/ddsctl/ddsctl/labs/code/compose"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 // inLabFolder reports whether the working directory has a lab or a Compose project.

@@ -40,7 +40,7 @@ func (c *catalogue) addRepresentatives() {
 		paths []string
 	}{
 		{labKind, "sharded-redis", []string{
-			"labs/compose", "scenarios/live", "scenarios/play",
+			"labs/code/compose", "scenarios/live", "scenarios/play",
 			learn + "/grader", learn + "/labenv", learn + "/lessonrun", learn + "/labtest",
 		}},
 		{patternKind("python"), "etcd-locks", []string{learn + "/implement", commands + "/implement"}},
@@ -50,7 +50,7 @@ func (c *catalogue) addRepresentatives() {
 		{pageKind, "explore", []string{"scenarios/explore"}},
 		{pageKind, authorsPage, []string{
 			"internal/class", commands + "/class", commands + "/lab/example",
-			"labs/class.go", "labs/internal/classcopy", "labs/mounts.go",
+			"labs/code/labs/class.go", "labs/code/internal/classcopy", "labs/code/labs/mounts.go",
 			learn + "/grader/taskcopy.go",
 		}},
 	} {

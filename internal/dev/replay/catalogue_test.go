@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/learn/curriculum"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 const labsFile = "docs/labs.md"
@@ -48,9 +48,8 @@ const folderReadme = "labs/README.md"
 const restOfFolder = `
 ## The rest of this folder
 
-[briefs](briefs) has the systems that you [design](../docs/design.md), and [retired](retired) has files that
-older copies of labs still use. Everything else is the Go code that opens and checks labs, which the
-[architecture](../ARCHITECTURE.md) describes.
+[briefs](briefs) has the systems that you [design](../docs/design.md). [code](code) has the Go code that
+opens and checks labs, which the [architecture](../ARCHITECTURE.md) describes.
 `
 
 // forFolderOfLabs returns the list of labs with links that work in the folder labs.

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/tui"

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/labs/code/guidetext"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/atomicfile"
 )
 

@@ -18,8 +18,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/incident/cases"
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 

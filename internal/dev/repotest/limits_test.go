@@ -30,10 +30,10 @@ func TestTheReferenceListsTheLimitsOfTheCode(t *testing.T) {
 	}
 	require.Panics(t, func() { userfile.Limit(len(shared)).Max() }, "a limit of package userfile is missing above")
 	want := map[string]int64{
-		"a lab that `lab init`":          constant(t, "labs/internal/labfile", "maxCopied"),
+		"a lab that `lab init`":          constant(t, "labs/code/internal/labfile", "maxCopied"),
 		"the source files of a program":  constant(t, "internal/learn/implement", "maxSource"),
 		"submitted source of a task":     constant(t, "scenarios/exercise", "MaxSource"),
-		"ports in one range":             constant(t, "labs/compose", "maxRange"),
+		"ports in one range":             constant(t, "labs/code/compose", "maxRange"),
 		"submitted evidence, compressed": constant(t, "internal/class", "MaxEvidenceBytes"),
 		"submitted evidence, unpacked":   constant(t, "internal/class", "maxUnpacked"),
 		"a student list":                 constant(t, "internal/class/roster", "MaxFile"),

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/labs/code/guidetext"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 // sectionsWithPictures returns the sections of a lab's guide. Unlike Lab.Guide, it keeps the pictures.

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"text/template"
 
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 //go:embed *.tmpl

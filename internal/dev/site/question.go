@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
-	"github.com/ddsctl/ddsctl/labs/answer"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/answer"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 

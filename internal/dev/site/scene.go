@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/dev/replay"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"

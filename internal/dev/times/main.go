@@ -14,7 +14,7 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"

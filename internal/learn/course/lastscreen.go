@@ -11,7 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/implement"
 	"github.com/ddsctl/ddsctl/internal/learn/lessonrun"
 	"github.com/ddsctl/ddsctl/internal/learn/score"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )

@@ -7,7 +7,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/internal/learn/implement"
 	"github.com/ddsctl/ddsctl/internal/learn/lessonrun"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
 

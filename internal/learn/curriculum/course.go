@@ -6,7 +6,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 const (

@@ -1,7 +1,7 @@
 package design
 
 import (
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 )
 
 // capacityPort is where Capacity, in the library of the briefs, publishes its use.

@@ -16,9 +16,9 @@ import (
 
 	"github.com/adrg/xdg"
 
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/compose"
-	"github.com/ddsctl/ddsctl/labs/export"
+	"github.com/ddsctl/ddsctl/labs/code/compose"
+	"github.com/ddsctl/ddsctl/labs/code/export"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/tui/blueprint"

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/learn/workbench"
-	"github.com/ddsctl/ddsctl/labs/compose"
+	"github.com/ddsctl/ddsctl/labs/code/compose"
 )
 
 // releasedBriefs returns the folders of the briefs that the released commits have copied.

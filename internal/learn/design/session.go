@@ -11,7 +11,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/learn/workbench"
-	"github.com/ddsctl/ddsctl/labs/compose"
+	"github.com/ddsctl/ddsctl/labs/code/compose"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"

@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"github.com/ddsctl/ddsctl/internal/learn/labcopy"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/ready"

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/learn/note"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )

@@ -14,9 +14,9 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/labcopy"
 	"github.com/ddsctl/ddsctl/internal/learn/labenv/fakelab"
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 )
 

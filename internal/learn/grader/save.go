@@ -4,7 +4,7 @@ import (
 	"context"
 	"sync"
 
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 )
 
 // AcknowledgeSave tells the learner at once that a file of a task has changed, unless they know that already. Call it

@@ -12,7 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/incident/cases"
 	"github.com/ddsctl/ddsctl/internal/learn/offtask"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 // maxChangedLines limits the lines of each file in the debriefing.

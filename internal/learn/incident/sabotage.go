@@ -7,7 +7,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/incident/cases"
 	"github.com/ddsctl/ddsctl/internal/learn/saboteur"
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/learn/offtask"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/runtime/crashlog"
 	"github.com/ddsctl/ddsctl/runtime/mountpath"

@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"github.com/ddsctl/ddsctl/internal/run/trials"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 )
 
 func (t *tester) declaredExperiments() []format.Experiment {

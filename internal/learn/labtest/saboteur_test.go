@@ -11,8 +11,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/labenv/fakelab"
 	"github.com/ddsctl/ddsctl/internal/learn/saboteur"
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 

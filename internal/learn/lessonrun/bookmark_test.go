@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/guidetext"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
@@ -67,7 +67,7 @@ func TestAReleasedLessonResumesAtEachOfItsSteps(t *testing.T) {
 
 			left := StepsLeft(steps, done)
 			require.NotEmpty(t, left, slug)
-			assert.Equal(t, id, left[0].ID, "%s: if the step has a new title, list it in labs/format/retitled.go", slug)
+			assert.Equal(t, id, left[0].ID, "%s: if the step has a new title, list it in labs/code/format/retitled.go", slug)
 		}
 	}
 	require.Equal(t, 50, lessons)

@@ -13,7 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/note"
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/lib/draw/card"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/ddsctl/ddsctl/internal/learn/recording/builtin"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 

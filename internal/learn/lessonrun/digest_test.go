@@ -14,7 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/labenv/fakelab"
 	"github.com/ddsctl/ddsctl/internal/learn/lessonrun/perform"
 	"github.com/ddsctl/ddsctl/internal/shell"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 

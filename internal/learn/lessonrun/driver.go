@@ -15,7 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/internal/workspace/watch"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"

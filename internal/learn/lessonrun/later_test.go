@@ -10,7 +10,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/grader"
 	"github.com/ddsctl/ddsctl/internal/learn/labenv/fakelab"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/lib/draw/card"
 	"github.com/ddsctl/ddsctl/tui"
 )

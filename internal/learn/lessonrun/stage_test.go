@@ -12,8 +12,8 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/labenv/fakelab"
 	"github.com/ddsctl/ddsctl/internal/learn/lessonrun/perform"
 	"github.com/ddsctl/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/grader"
 	"github.com/ddsctl/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/internal/learn/review"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 )
 

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/learn/patterns/sketch"
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 // diagram reads lanes if there is an axis, and otherwise a system.

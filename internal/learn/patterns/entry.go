@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/ddsctl/ddsctl/internal/learn/patterns/sketch"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 )
 

@@ -1,7 +1,7 @@
 package recording
 
 import (
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 

@@ -10,8 +10,8 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/curriculum"
 	"github.com/ddsctl/ddsctl/internal/learn/note"
 	"github.com/ddsctl/ddsctl/internal/learn/recording/builtin"
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/draw/card"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 )

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/lecture/poll"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 )
 

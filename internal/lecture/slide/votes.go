@@ -7,7 +7,7 @@ import (
 	"unicode"
 
 	"github.com/ddsctl/ddsctl/internal/lecture/poll"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/markdown"
 	"github.com/ddsctl/ddsctl/lib/plural"

@@ -12,8 +12,8 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/git"
 	"github.com/ddsctl/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/compose"
+	"github.com/ddsctl/ddsctl/labs/code/compose"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"

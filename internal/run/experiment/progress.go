@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/console/output"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/run/scenario"
 	"github.com/ddsctl/ddsctl/internal/workspace"
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/scenarios/explore"
 	"github.com/ddsctl/ddsctl/scenarios/judge/response"

@@ -9,8 +9,8 @@ import (
 
 	unified "github.com/rogpeppe/go-internal/diff"
 
-	"github.com/ddsctl/ddsctl/labs"
-	"github.com/ddsctl/ddsctl/labs/trylist"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
+	"github.com/ddsctl/ddsctl/labs/code/trylist"
 )
 
 // OriginalOf returns the lab of which a lab is a user's copy. It returns nil if there is none, or it cannot be read.

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/note"
 	"github.com/ddsctl/ddsctl/internal/run/reconfigure"
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 )
 
 // proofRounds is the number of rounds in which only the change must break an invariant for that to be proof. An

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // FuzzNext checks that the arrivals of every valid workload move forward in time, and that the next arrival is found

@@ -3,7 +3,7 @@ package generate
 import (
 	"math/rand/v2"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // Block holds the bytes from which values are cut. It can be shared.

@@ -12,7 +12,7 @@ import (
 var barrierTask = programTask{"join-barrier", "retry"}
 
 func barrierProgram(t *testing.T, file string) string {
-	program, err := os.ReadFile(filepath.Join("../../../labs/testdata/programs/barrier", file))
+	program, err := os.ReadFile(filepath.Join("../../../labs/code/testdata/programs/barrier", file))
 	require.NoError(t, err)
 	return string(program)
 }

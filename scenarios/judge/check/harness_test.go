@@ -13,7 +13,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/ostest"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 )
@@ -184,7 +184,7 @@ func TestTheProgramsOfLearnersGetAVerdictThatNamesTheirMistake(t *testing.T) {
 			"and the retry ran in another process"},
 	} {
 		t.Run(file, func(t *testing.T) {
-			program, err := os.ReadFile(filepath.Join("../../../labs/testdata/programs", file))
+			program, err := os.ReadFile(filepath.Join("../../../labs/code/testdata/programs", file))
 			require.NoError(t, err)
 			require.Contains(t, c.task.rejection(t, string(program)), c.why)
 		})
@@ -192,7 +192,7 @@ func TestTheProgramsOfLearnersGetAVerdictThatNamesTheirMistake(t *testing.T) {
 }
 
 func TestAScalerCanMeasureItsCooldownWithDatetime(t *testing.T) {
-	program, err := os.ReadFile("../../../labs/testdata/programs/datetime_scaler.py")
+	program, err := os.ReadFile("../../../labs/code/testdata/programs/datetime_scaler.py")
 
 	require.NoError(t, err)
 	require.Empty(t, scalerTask.rejection(t, string(program)))

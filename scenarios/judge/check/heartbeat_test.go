@@ -21,7 +21,7 @@ func TestAHeartbeatIsJudgedByWhatItDoesAndNotByItsStyle(t *testing.T) {
 		"orphaning_worker.py": "^renew has returned False, but the worker did not stop the job",
 	} {
 		t.Run(file, func(t *testing.T) {
-			program, err := os.ReadFile(filepath.Join("../../../labs/testdata/programs", file))
+			program, err := os.ReadFile(filepath.Join("../../../labs/code/testdata/programs", file))
 			require.NoError(t, err)
 			require.Regexp(t, why, heartbeatTask.rejection(t, string(program)))
 		})

@@ -101,7 +101,7 @@ func TestAnOwnerMayWatchItsClockInAnyWay(t *testing.T) {
 }
 
 func TestAnOwnerMayUseAsyncio(t *testing.T) {
-	program, err := os.ReadFile("../../../labs/testdata/programs/asyncio_owner.py")
+	program, err := os.ReadFile("../../../labs/code/testdata/programs/asyncio_owner.py")
 
 	require.NoError(t, err)
 	require.Empty(t, clockTask.rejection(t, string(program)))

@@ -5,7 +5,7 @@ package answeredby
 import (
 	"slices"
 
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 )
 
 // Kind is the kind of thing that answers a question.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/series"
+	"github.com/ddsctl/ddsctl/labs/code/series"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 )

@@ -12,7 +12,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 )
 
 // Table contains the measured times by "LAB/STEP". A step is named by its title, or by the ID of its exercise.

@@ -20,9 +20,9 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"github.com/ddsctl/ddsctl/labs/diag"
-	"github.com/ddsctl/ddsctl/labs/strict"
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/diag"
+	"github.com/ddsctl/ddsctl/labs/code/strict"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // Version is the version of the format that this package reads.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // numericConstant matches a line of Python such as BUDGET = 0.1.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/scenarios/judge/response"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
 	"github.com/ddsctl/ddsctl/scenarios/traffic/client"

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // recorded is a connection whose peer sends fixed data, whatever the request.

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/network"
 )
 

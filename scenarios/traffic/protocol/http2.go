@@ -14,7 +14,7 @@ import (
 
 	"golang.org/x/net/http2"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // http2Protocol implements HTTP/2 with TLS (h2) or without it from the first byte (h2c, RFC 9113 section 3.3). Requests

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // binaryConn is a connection that uses memcached's binary protocol (memcached's doc/protocol-binary.xml).

@@ -10,7 +10,7 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // mysqlProtocol connects to MySQL, MariaDB and their proxies. It uses the driver without database/sql, whose pool would

@@ -21,7 +21,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // Protocol creates requests and connections for one target.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // sqlOp is a compiled statement.

@@ -23,7 +23,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 	"go.etcd.io/etcd/server/v3/embed"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 var (

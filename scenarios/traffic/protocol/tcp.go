@@ -6,7 +6,7 @@ import (
 	"io"
 	"net"
 
-	"github.com/ddsctl/ddsctl/labs/workload"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
 
 // tcp opens and closes connections (connect), or keeps one connection, sends bytes over it and expects them back

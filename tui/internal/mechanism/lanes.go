@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/labs/series"
+	"github.com/ddsctl/ddsctl/labs/code/series"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/timeline"

@@ -6,7 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ddsctl/ddsctl/labs/trylist"
+	"github.com/ddsctl/ddsctl/labs/code/trylist"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 )

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ddsctl/ddsctl/labs/format"
+	"github.com/ddsctl/ddsctl/labs/code/format"
 	sweep "github.com/ddsctl/ddsctl/scenarios/explore/calls"
 	"github.com/ddsctl/ddsctl/scenarios/step"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/ddsctl/ddsctl/internal/learn/saboteur"
-	"github.com/ddsctl/ddsctl/labs"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 )
 
 // Fake is a remedy that repairs nothing.

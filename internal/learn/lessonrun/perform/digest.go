@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/learn/labenv"
-	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/labs/code/guidetext"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 )

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/learn/labenv"
-	"github.com/ddsctl/ddsctl/labs/format"
-	"github.com/ddsctl/ddsctl/labs/guidetext"
+	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/guidetext"
 	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
