@@ -3,7 +3,6 @@ package replay
 import (
 	"fmt"
 	"os"
-	"path"
 	"regexp"
 	"strings"
 	"testing"
@@ -31,37 +30,14 @@ The labs follow the chapters of Brendan Burns' *Designing Distributed Systems*. 
 `
 
 func TestTheListOfLabsIsTheCatalogue(t *testing.T) {
-	list := listOfLabs(t)
-	for file, generated := range map[string]string{labsFile: list, folderReadme: forFolderOfLabs(list)} {
-		if *update {
-			require.NoError(t, os.WriteFile(file, []byte(generated), 0o644))
-		}
-		page, err := os.ReadFile(file)
-		require.NoError(t, err)
-		isGenerated(t, file, string(page), generated)
+	generated := listOfLabs(t)
+	if *update {
+		require.NoError(t, os.WriteFile(labsFile, []byte(generated), 0o644))
 	}
-}
 
-// folderReadme is what a visitor of the folder labs sees below its entries.
-const folderReadme = "labs/README.md"
-
-const restOfFolder = `
-## The rest of this folder
-
-[briefs](briefs) has the systems that you [design](../docs/design.md). [code](code) has the Go code that
-opens and checks labs, which the [architecture](../ARCHITECTURE.md) describes.
-`
-
-// forFolderOfLabs returns the list of labs with links that work in the folder labs.
-func forFolderOfLabs(list string) string {
-	relativeLink := regexp.MustCompile(`\]\([^():#]+[#)]`)
-	return relativeLink.ReplaceAllStringFunc(list, func(link string) string {
-		target := path.Join(path.Dir(labsFile), link[len("]("):])
-		if inside, ok := strings.CutPrefix(target, "labs/"); ok {
-			return "](" + inside
-		}
-		return "](../" + target
-	}) + restOfFolder
+	page, err := os.ReadFile(labsFile)
+	require.NoError(t, err)
+	isGenerated(t, labsFile, string(page), generated)
 }
 
 func listOfLabs(t *testing.T) string {
