@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -43,21 +44,73 @@ func TestEveryPageThatTheProgramNamesExists(t *testing.T) {
 	require.Greater(t, found, 10, "this test looks in the wrong place")
 }
 
-func TestTheAddressOfTheRepositoryIsTheModulePath(t *testing.T) {
-	t.Chdir(root)
+// modulePath returns the module's path, and the owner and the name of its repository.
+func modulePath(t *testing.T) (path, owner, name string) {
+	t.Helper()
 	declared := regexp.MustCompile(`(?m)^module (github\.com/(\S+)/(\S+))`).FindStringSubmatch(read(t, "go.mod"))
 	require.NotNil(t, declared)
-	address, owner, name := "https://"+declared[1], declared[2], declared[3]
-	clone := regexp.MustCompile(`git clone \S+\s+cd \S+`)
-	for _, page := range []string{"README.md", "docs/install.md"} {
-		typed := strings.Fields(clone.FindString(read(t, page)))
-		assert.Equal(t, []string{"git", "clone", address + ".git", "cd", name}, typed, page)
-	}
+	return declared[1], declared[2], declared[3]
+}
+
+func TestTheAddressOfTheRepositoryIsTheModulePath(t *testing.T) {
+	t.Chdir(root)
+	path, owner, name := modulePath(t)
 	release := read(t, ".goreleaser.yaml")
 	assert.Contains(t, release, "github: {owner: "+owner+", name: "+name+"}")
 	for _, homepage := range regexp.MustCompile(`homepage: (\S+)`).FindAllStringSubmatch(release, -1) {
-		assert.Equal(t, address, homepage[1])
+		assert.Equal(t, "https://"+path, homepage[1])
 	}
+}
+
+// The module's path may still appear as an import path, because that works with a replace directive.
+func TestNoPageSendsTheReaderToTheUnpublishedRepository(t *testing.T) {
+	t.Chdir(root)
+	path, owner, name := modulePath(t)
+	address := regexp.MustCompile(`(://|\bgo (get|install|run) |\bgit clone (-\S+ )*)` + regexp.QuoteMeta(path) +
+		`|(git@github\.com:|\buses: )` + regexp.QuoteMeta(owner+"/"+name))
+	for _, dead := range []string{
+		"git clone https://" + path + ".git", "[an issue](https://" + path + "/issues)",
+		"go install " + path + "/cmd/ddsctl@latest", "git clone git@github.com:" + owner + "/" + name,
+	} {
+		require.Regexp(t, address, dead)
+	}
+	require.NotRegexp(t, address, "replace "+path+" => ../ddsctl")
+
+	for _, page := range slices.Concat(manualPages(t), guides(t), glob(t, "*.md", "labs/README.md")) {
+		assert.Empty(t, address.FindAllString(read(t, page), -1), "%s: the repository is not published", page)
+	}
+}
+
+func TestTheReadmesFirstScreenHasTheAnimationAndTheCommandsToStartAndTest(t *testing.T) {
+	t.Chdir(root)
+	const lines = 16 // which leaves room for the animation
+	screen, _, _ := strings.Cut(read(t, "README.md"), "\n## ")
+	assert.LessOrEqual(t, strings.Count(screen, "\n"), lines)
+	assert.Contains(t, screen, "](docs/dashboard.gif)")
+
+	commands := regexp.MustCompile(`(?m)^    .+$`).FindAllString(screen, -1)
+	assert.Equal(t, []string{"    make lab", "    make test"}, commands)
+}
+
+func TestTheReadmeHasFiveShortLimitsAndLinksToTheOthers(t *testing.T) {
+	t.Chdir(root)
+	_, section, _ := strings.Cut(read(t, "README.md"), "\n## Limits\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+
+	limits := regexp.MustCompile(`(?m)^- (.+)$`).FindAllStringSubmatch(section, -1)
+	assert.Len(t, limits, 5)
+	for _, limit := range limits {
+		assert.LessOrEqual(t, len(strings.Fields(limit[1])), 25, limit[1])
+	}
+	assert.Contains(t, section, "](docs/platforms.md)")
+	assert.Contains(t, section, "](CHANGELOG.md#changes-that-need-a-step)", "an upgrade can need a step")
+}
+
+func TestTheChangelogBeginsWithTheFeaturesAndNamesNoCommit(t *testing.T) {
+	t.Chdir(root)
+	changelog := read(t, "CHANGELOG.md")
+	assert.Equal(t, "## What ddsctl offers", regexp.MustCompile(`(?m)^## .+$`).FindString(changelog))
+	assert.Empty(t, regexp.MustCompile(`\b[0-9a-f]{7,40}\b`).FindAllString(changelog, -1))
 }
 
 func TestTheReadmeCountsWhatTheCatalogueHas(t *testing.T) {
