@@ -70,6 +70,7 @@ func loadSuites(fsys fs.FS) ([]*suite, error) {
 	c.addOtherSystems()
 	c.addRepresentatives()
 	c.addImports(c.find(slowKind, "scripts"))
+	c.addModules()
 	if c.err != nil {
 		return nil, fmt.Errorf("read the repository: %w", c.err)
 	}

@@ -3,6 +3,7 @@ package main
 import (
 	"go/parser"
 	"maps"
+	"math"
 	"path"
 	"slices"
 	"strings"
@@ -92,6 +93,15 @@ func (c *catalogue) addImports(fallback *suite) {
 	for folder := range c.reachable(program) {
 		if _, imported := nearest[folder]; !imported && !within(nodeFolder, rolesFolder)(folder) {
 			fallback.triggers = append(fallback.triggers, trigger{codeTest, "the program", packageIn(folder), 0})
+		}
+	}
+}
+
+// addModules lets go.mod trigger every lab and every group of slow tests, as their most distant import.
+func (c *catalogue) addModules() {
+	for _, s := range c.suites {
+		if s.kind == labKind || s.kind == slowKind {
+			s.triggers = append(s.triggers, trigger{importer, "the modules", within("go.mod"), math.MinInt})
 		}
 	}
 }

@@ -23,7 +23,7 @@ func TestCentralCodeIsPlayedByWhatImportsIt(t *testing.T) {
 		assert.Contains(t, namesOf(slices.Concat(p.chosen, p.leftOut)), want, file)
 	}
 	sweep := planFor(t, defaultLimit, "scenarios/explore/calls/judge.go")
-	assert.Contains(t, sweep.script(), "make calls-test ONLY=AWorker\n")
+	assert.Contains(t, script(sweep.steps()), "make calls-test ONLY=AWorker\n")
 }
 
 func TestEveryPackageOfTheProgramChoosesSomething(t *testing.T) {
@@ -52,4 +52,31 @@ func TestDistantImportersOnlyFillAShortPlan(t *testing.T) {
 	assert.LessOrEqual(t, p.duration, minutes(guessLimit))
 	assert.NotEmpty(t, p.leftOut)
 	assert.NotContains(t, namesOf(slices.Concat(p.chosen, p.leftOut)), "slow tests wire")
+}
+
+func TestAChangeOfTheModulesAffectsEveryLabAndSlowTest(t *testing.T) {
+	suites, err := projectSuites()
+	require.NoError(t, err)
+	p := planFor(t, defaultLimit, "go.mod")
+	for _, s := range suites {
+		if s.kind == labKind || s.kind == slowKind {
+			assert.True(t, p.mentions(s), s.String())
+		}
+	}
+	assert.ElementsMatch(t, namesOf(p.chosen),
+		[]string{"lab sharded-redis", "lab deadlines", "lab etcd-cluster", "vet for macOS and Windows"})
+}
+
+func TestTheCodeBesideTheLabsIsPlayedLikeOtherCode(t *testing.T) {
+	for file, want := range map[string]string{
+		"labs/embed.go":                       "lab sharded-redis",
+		"labs/code/format/any.go":             "lab sharded-redis",
+		"labs/code/compose/any.go":            "slow tests compose",
+		"labs/code/export/any.go":             "slow tests catalogue",
+		"labs/code/labs/class.go":             "page write-a-lab",
+		"labs/code/internal/classcopy/any.go": "page write-a-lab",
+	} {
+		p := planFor(t, defaultLimit, file)
+		assert.Contains(t, namesOf(slices.Concat(p.chosen, p.leftOut)), want, file)
+	}
 }

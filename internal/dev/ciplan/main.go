@@ -1,7 +1,10 @@
 // Command ciplan chooses the slow tests that a change can have broken: labs, patterns, briefs, incidents and others.
 // It prints what it chose and why, and the commands for what did not fit into its time limit. It runs none of them.
 //
-//	ciplan [-limit MINUTES] [-steps FILE] [COMMIT | COMMIT..COMMIT]
+//	ciplan [-limit MINUTES] [-steps FILE] [-left-out FILE] [COMMIT | COMMIT..COMMIT]
+//	ciplan -jobs FILE [COMMIT | COMMIT..COMMIT]
+//
+// The second form has no time limit. It divides all affected tests into jobs for separate machines.
 //
 // It works in the root of a checkout, and reads the labs and the Go code as text, so a broken lab cannot stop it.
 package main
@@ -36,6 +39,8 @@ func run(checkout repository, args []string, out io.Writer) error {
 	flags := flag.NewFlagSet("ciplan", flag.ContinueOnError)
 	limit := flags.Int("limit", defaultLimit, "minutes for everything that is chosen")
 	stepsFile := flags.String("steps", "", "write each step to this `file`: its estimated seconds and its command")
+	leftOutFile := flags.String("left-out", "", "write the steps that do not fit to this `file`, like -steps")
+	jobsFile := flags.String("jobs", "", "leave nothing out, and write parallel jobs to this `file` as JSON")
 	onlyFiles := flags.Bool("files", false, "print only the changed files")
 	onlyBase := flags.Bool("base", false, "print only the commit that the files are compared with")
 	if err := flags.Parse(args); err != nil {
@@ -62,11 +67,21 @@ func run(checkout repository, args []string, out io.Writer) error {
 	}
 	p := newPlan(suites, changed, minutes(*limit))
 	fmt.Fprintln(out, changed)
+	if *jobsFile != "" {
+		jobs := p.jobs()
+		printJobs(out, jobs)
+		return writeJobs(*jobsFile, jobs)
+	}
 	p.print(out)
-	if *stepsFile == "" {
+	return errors.Join(writeSteps(*stepsFile, p.steps()), writeSteps(*leftOutFile, p.leftOutSteps()))
+}
+
+// writeSteps writes the script of some steps to a file, unless its name is empty.
+func writeSteps(file string, steps []step) error {
+	if file == "" {
 		return nil
 	}
-	return os.WriteFile(*stepsFile, []byte(p.script()), 0o644)
+	return os.WriteFile(file, []byte(script(steps)), 0o644)
 }
 
 func minutes(n int) time.Duration { return time.Duration(n) * time.Minute }

@@ -127,7 +127,7 @@ func TestAChangeOfEverythingKeepsTheLimitAndListsTheRest(t *testing.T) {
 	p := planFor(t, defaultLimit, everything...)
 
 	var total float64
-	for _, s := range stepsOf(p.needs, p.chosen) {
+	for _, s := range p.steps() {
 		total += s.duration.Minutes()
 	}
 	assert.LessOrEqual(t, total, float64(defaultLimit))
@@ -138,7 +138,8 @@ func TestAChangeOfEverythingKeepsTheLimitAndListsTheRest(t *testing.T) {
 	p.print(&out)
 	_, rest, _ := strings.Cut(out.String(), "do not fit")
 	assert.Regexp(t, `make labs-test LABS=\S*retry-storm`, rest)
-	assert.NotContains(t, p.script(), "retry-storm")
+	assert.NotContains(t, script(p.steps()), "retry-storm")
+	assert.Regexp(t, `(?m)^\d+ make labs-test LABS=\S*retry-storm`, script(p.leftOutSteps()))
 }
 
 func TestEachLabPatternAndBriefFitsIntoAPlanAlone(t *testing.T) {
@@ -165,7 +166,7 @@ func TestThePlanShowsReasonsAndBuildsImagesFirst(t *testing.T) {
 	var out strings.Builder
 	p.print(&out)
 	assert.Regexp(t, `lab tracing +the image jaeger: images/jaeger/files/traces.go\n`, out.String())
-	assert.Regexp(t, `^\d+ bin/ddsctl image build .*jaeger.*\n\d+ make labs-test LABS=tracing\n`, p.script())
+	assert.Regexp(t, `^\d+ bin/ddsctl image build .*jaeger.*\n\d+ make labs-test LABS=tracing\n`, script(p.steps()))
 }
 
 // edited is the repository with other contents in some files.

@@ -10,6 +10,8 @@ import (
 	"time"
 )
 
+const nothingChosen = "\nNothing is chosen beyond the checks of every commit."
+
 // step is one command for several suites or prerequisites of a kind.
 type step struct {
 	kind     kind
@@ -45,10 +47,14 @@ func stepsOf(needs []prerequisite, candidates []candidate) (steps []step) {
 	return steps
 }
 
+func (p *plan) steps() []step { return stepsOf(p.needs, p.chosen) }
+
+func (p *plan) leftOutSteps() []step { return stepsOf(nil, p.leftOut) }
+
 // script returns the steps for .ci/run: on each line, the estimated seconds and a command.
-func (p *plan) script() string {
+func script(steps []step) string {
 	var text strings.Builder
-	for _, s := range stepsOf(p.needs, p.chosen) {
+	for _, s := range steps {
 		fmt.Fprintf(&text, "%.0f %s\n", s.duration.Seconds(), s.command())
 	}
 	return text.String()
@@ -56,20 +62,24 @@ func (p *plan) script() string {
 
 func (p *plan) print(out io.Writer) {
 	if len(p.chosen) == 0 {
-		fmt.Fprintln(out, "\nNothing is chosen beyond the checks of every commit.")
+		fmt.Fprintln(out, nothingChosen)
 	} else {
 		fmt.Fprintf(out, "\nChosen, for about %.0f of at most %.0f minutes:\n", roundUp(p.duration), p.limit.Minutes())
-		table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-		for _, c := range p.chosen {
-			fmt.Fprintf(table, "  %s\t%s\n", c.suite, c.reason)
-		}
-		table.Flush()
-		printSteps(out, "The steps:", stepsOf(p.needs, p.chosen))
+		printReasons(out, p.chosen)
+		printSteps(out, "The steps:", p.steps())
 	}
 	if len(p.leftOut) > 0 {
-		printSteps(out, "These are affected too, but do not fit. Run them yourself, or wait for the weekly run:",
-			stepsOf(nil, p.leftOut))
+		printSteps(out, "These are affected too, but do not fit. Only the parallel jobs on GitHub run them:",
+			p.leftOutSteps())
 	}
+}
+
+func printReasons(out io.Writer, candidates []candidate) {
+	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	for _, c := range candidates {
+		fmt.Fprintf(table, "  %s\t%s\n", c.suite, c.reason)
+	}
+	table.Flush()
 }
 
 func printSteps(out io.Writer, heading string, steps []step) {
