@@ -101,8 +101,9 @@ endif
 
 SELECTED_LABS = DDSCTL_CHAPTERS="$(CH)" DDSCTL_LABS="$(or $(LABS),$(DDSCTL_LABS))"
 
-# Labs run side by side, so gotestsum repeats the output of those that failed at the end.
-PLAY = "$$(.ci/tool gotestsum)" --format standard-verbose --hide-summary skipped -- ./internal/acceptance -vet=off -count=1 -parallel 100
+# Labs run side by side, so gotestsum repeats the output of those that failed at the end. CI keeps the events.
+PLAY = "$$(.ci/tool gotestsum)" --format standard-verbose --hide-summary skipped --jsonfile bin/tests.json \
+	-- ./internal/acceptance -vet=off -count=1 -parallel 100
 
 .PHONY: labs-test
 labs-test: setup build ##[2 h] play labs as a learner does: lesson, guide and scenario (LABS=topz,deadlines or CH=2,3)
@@ -167,6 +168,10 @@ lint-imports:
 .PHONY: vet
 vet: ## go vet for Linux, macOS and Windows (OTHER_SYSTEMS= for Linux only)
 	for system in linux $(OTHER_SYSTEMS); do GOOS=$$system go vet ./...; done
+
+.PHONY: fix-check
+fix-check: ## fail if `go fix ./...` would change a file, and print the changes
+	go fix -diff ./...
 
 # The packages for `make stall-test`, `make arm64-test` and `make windows-test`. Default: all.
 PKG ?=

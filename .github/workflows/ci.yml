@@ -9,37 +9,58 @@ on:
 permissions:
   contents: read
 
+# A push is tested only for its own changes, so a later push must not replace it. A pull request is tested as a whole.
 concurrency:
-  group: ci-${{ github.ref }}
-  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+  group: ci-${{ github.event_name == 'pull_request' && github.ref || github.run_id }}
+  cancel-in-progress: true
 
 jobs:
-  linux:
+  checks:
+    strategy:
+      fail-fast: false
+      matrix:
+        mode: [linters, tests]
+    uses: ./.github/workflows/job.yml
+    with:
+      name: ${{ matrix.mode }}
+      mode: ${{ matrix.mode }}
+
+  plan:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 10
+    outputs:
+      jobs: ${{ steps.plan.outputs.jobs }}
     steps:
-      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           fetch-depth: 0 # make plan compares with the commit before the changes
           persist-credentials: false
-      - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
           go-version: 1.27.x
           check-latest: true
-          cache: false # root has its own caches
-      - uses: actions/setup-python@e797f83bcb11b83ae66e0230d6156d7c80228e7c # v6.0.0
-        with:
-          python-version-file: .python-version
-      - uses: actions/setup-node@2028fbc5c25fe9cf00d9f06a71cc4710d4507903 # v6.0.0
-        with:
-          node-version: 26
-      - name: Use the runner's JDK 25
-        run: echo "$JAVA_HOME_25_X64/bin" >>"$GITHUB_PATH"
-      - name: Let root use this checkout
-        run: sudo git config --system --add safe.directory '*'
-      - run: sudo --set-home env "PATH=$PATH" "CI_BASE=$CI_BASE" .ci/run
+          cache: false # the planner needs only the standard library
+      - id: plan
+        name: Divide the affected tests into jobs
+        run: |
+          .ci/run jobs "$RUNNER_TEMP/jobs.json"
+          echo "jobs=$(cat "$RUNNER_TEMP/jobs.json")" >>"$GITHUB_OUTPUT"
         env:
           CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }} # CI plays what has changed since then
+
+  affected:
+    name: ${{ matrix.job.name }}
+    needs: plan
+    if: needs.plan.outputs.jobs != '[]' # an empty matrix is an error
+    strategy:
+      fail-fast: false
+      matrix:
+        job: ${{ fromJSON(needs.plan.outputs.jobs) }}
+    uses: ./.github/workflows/job.yml
+    with:
+      name: ${{ matrix.job.name }}
+      mode: job
+      argument: ${{ matrix.job.commands }}
 
   # These runners have no engine for Linux containers. ddsctl has never run on their systems, so a failure is shown
   # but blocks no release. continue-on-error does not cover the job's own timeout, which would cancel the whole run,
@@ -56,11 +77,11 @@ jobs:
       CGO_ENABLED: "0"
       GOFLAGS: -trimpath
     steps:
-      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         timeout-minutes: 5
         with:
           persist-credentials: false
-      - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         timeout-minutes: 10
         with:
           go-version: 1.27.x

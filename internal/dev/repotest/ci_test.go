@@ -4,6 +4,7 @@ import (
 	"os/exec"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -25,7 +26,7 @@ func TestTheWeeklyRunHasEverySuite(t *testing.T) {
 	}
 }
 
-func TestTheWeeklyWorkflowHasAJobForEveryPart(t *testing.T) {
+func TestTheWeeklyAndNightlyWorkflowsHaveAJobForEveryPart(t *testing.T) {
 	t.Chdir(root)
 	script := read(t, ".ci/run")
 	var parts []string
@@ -33,7 +34,18 @@ func TestTheWeeklyWorkflowHasAJobForEveryPart(t *testing.T) {
 		parts = append(parts, label[1])
 	}
 	assert.Contains(t, script, "\nparts=("+strings.Join(parts, " ")+")\n")
+
+	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "labs" })
 	assert.Contains(t, read(t, ".github/workflows/weekly.yml"), "part: ["+strings.Join(parts, ", ")+"]\n")
+	assert.Regexp(t, `(?s)cron: "\d+ \d+ \* \* \*".*mode: nightly\n`, read(t, ".github/workflows/nightly.yml"))
+}
+
+func TestAFailedJobDoesNotEndTheOthersOfItsMatrix(t *testing.T) {
+	t.Chdir(root)
+	for _, file := range glob(t, ".github/workflows/*.yml") {
+		text := read(t, file)
+		assert.Equal(t, strings.Count(text, " matrix:\n"), strings.Count(text, " fail-fast: false\n"), file)
+	}
 }
 
 // A job that reaches its own timeout is cancelled despite continue-on-error, and so is the release that waits for CI.
