@@ -29,8 +29,8 @@ require (
 	github.com/gofrs/flock v0.13.2
 	github.com/gomodule/redigo v1.9.3
 	github.com/google/gnostic-models v0.7.3
-	github.com/google/nftables v0.3.0
-	github.com/gopacket/gopacket v1.8.1
+	github.com/google/nftables v0.4.0
+	github.com/gopacket/gopacket v1.8.2
 	github.com/gorilla/websocket v1.5.4-0.20250319132907-e064f32e3674
 	github.com/invopop/jsonschema v0.14.0
 	github.com/jackc/pgx/v5 v5.14.1
