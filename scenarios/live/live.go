@@ -260,6 +260,13 @@ func (l *Lab) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error
 	return l.watch(ctx, l.watching())
 }
 
+// PromptSnapshots is like Snapshots, for a person who waits: see collect.Options.Prompt.
+func (l *Lab) PromptSnapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
+	options := l.watching()
+	options.Prompt = true
+	return l.watch(ctx, options)
+}
+
 // Tap is like Snapshots, but the Snapshots also contain the single requests that tap selects.
 func (l *Lab) Tap(ctx context.Context, tap telemetry.Tap) iter.Seq2[telemetry.Snapshot, error] {
 	options := l.watching()
@@ -269,6 +276,17 @@ func (l *Lab) Tap(ctx context.Context, tap telemetry.Tap) iter.Seq2[telemetry.Sn
 
 // TapWithViews is like Tap, but also measures what the lab's views need. That can include commands in its nodes.
 func (l *Lab) TapWithViews(ctx context.Context, tap telemetry.Tap) iter.Seq2[telemetry.Snapshot, error] {
+	return l.watch(ctx, l.watchingViews(tap))
+}
+
+// PromptTapWithViews is like TapWithViews, for a person who waits: see collect.Options.Prompt.
+func (l *Lab) PromptTapWithViews(ctx context.Context, tap telemetry.Tap) iter.Seq2[telemetry.Snapshot, error] {
+	options := l.watchingViews(tap)
+	options.Prompt = true
+	return l.watch(ctx, options)
+}
+
+func (l *Lab) watchingViews(tap telemetry.Tap) collect.Options {
 	options := l.watching()
 	options.Tap = &tap
 	for _, view := range l.Views() {
@@ -278,7 +296,7 @@ func (l *Lab) TapWithViews(ctx context.Context, tap telemetry.Tap) iter.Seq2[tel
 			options.Printers = append(options.Printers, printer)
 		}
 	}
-	return l.watch(ctx, options)
+	return options
 }
 
 // SetInterval changes the time between Snapshots for later calls of Snapshots.

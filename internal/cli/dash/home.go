@@ -160,7 +160,7 @@ type dashSource struct {
 // Snapshots follows the lab.
 func (s dashSource) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
 	return func(yield func(telemetry.Snapshot, error) bool) {
-		for snapshot, err := range s.lab.TapWithViews(ctx, telemetry.Tap{Limit: dashRequests}) {
+		for snapshot, err := range s.lab.PromptTapWithViews(ctx, telemetry.Tap{Limit: dashRequests}) {
 			if !yield(withTester(snapshot), err) {
 				return
 			}

@@ -116,7 +116,7 @@ func (u *user) start() (stop func()) {
 
 func (u *user) watch(ctx context.Context) {
 	memory := topology.NewMemory()
-	for s, err := range u.lab.TapWithViews(ctx, telemetry.Tap{Limit: 1}) {
+	for s, err := range u.lab.PromptTapWithViews(ctx, telemetry.Tap{Limit: 1}) {
 		if !assert.NoError(u, err) {
 			return
 		}

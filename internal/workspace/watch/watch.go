@@ -2,6 +2,7 @@
 package watch
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -11,13 +12,29 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/live"
 )
 
-// Rates are known once all sources are connected and their first window is over. This takes longer if ddsctl has to use
-// the engine's statistics. The command only waits for a limited time.
 const (
-	onceAfter  = 3500 * time.Millisecond
-	onceWindow = 2500 * time.Millisecond
+	// onceAtMost limits the wait for sources that never deliver.
 	onceAtMost = 20 * time.Second
+	// tickJitter is how much earlier than planned a Snapshot may follow another.
+	tickJitter = 100 * time.Millisecond
 )
+
+// firstWindow finds the first Snapshot whose rates cover a whole window.
+type firstWindow struct {
+	first, previous time.Time // of the Snapshots so far
+	start           time.Time // of the interval in which all sources were read; zero before that
+}
+
+// over takes the next Snapshot, and reports whether it is the one to show.
+func (w *firstWindow) over(s telemetry.Snapshot) bool {
+	w.first = cmp.Or(w.first, s.Time)
+	if known(s) && responded(s) {
+		w.start = cmp.Or(w.start, w.previous, s.Time) // a rate is known after its first interval
+	}
+	w.previous = s.Time
+	whole := !w.start.IsZero() && s.Time.Sub(w.start) >= s.Window-tickJitter
+	return whole && known(s) || s.Time.Sub(w.first) >= onceAtMost
+}
 
 // known reports whether the snapshot has the statistics that every running node provides.
 func known(s telemetry.Snapshot) bool {
@@ -44,19 +61,18 @@ func responded(s telemetry.Snapshot) bool {
 // Follow passes on Snapshots until the lab is gone, or until the user stops it, which is not an error. With once,
 // it passes on only the first one that has all rates.
 func Follow(ctx context.Context, con *console.Console, lab *live.Lab, once bool, show func(telemetry.Snapshot) error) error {
-	begin, seen := time.Now(), false
-	var since time.Time // when all sources were connected
+	snapshots, seen := lab.Snapshots, false
+	if once {
+		snapshots = lab.PromptSnapshots
+	}
+	var window firstWindow
 	measured := con.Waiting("the first measurements of " + lab.Project)
 	defer measured()
-	for s, err := range lab.Snapshots(ctx) {
+	for s, err := range snapshots(ctx) {
 		if err != nil {
 			return err
 		}
-		if since.IsZero() && responded(s) {
-			since = time.Now()
-		}
-		complete := known(s) && !since.IsZero() && time.Since(since) >= onceWindow
-		if passed := time.Since(begin); once && (passed < onceAfter || passed < onceAtMost && !complete) {
+		if once && !window.over(s) {
 			continue
 		}
 		measured()

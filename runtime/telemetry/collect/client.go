@@ -75,18 +75,14 @@ func (c *remoteClock) ahead(made time.Time) time.Duration {
 // followClient maintains a connection to the traffic client.
 func (c *collector) followClient(ctx context.Context) {
 	for ctx.Err() == nil {
-		state, changed := c.latest.current()
+		state, _ := c.latest.current()
 		err := c.traffic(ctx, state)
 		c.latest.set(func() { c.latest.reports = reports{} })
 		if ctx.Err() != nil {
 			return
 		}
 		c.latest.source(sourceTraffic, stateAbsent, wordsOf(err))
-		if errors.Is(err, helper.ErrAbsent) {
-			pause(ctx, stateEvery, changed)
-			continue
-		}
-		pause(ctx, againAfter, nil)
+		c.awaitHelper(ctx, state, engine.HelperClient)
 	}
 }
 

@@ -58,6 +58,9 @@ type Options struct {
 	Routes []telemetry.Route
 	// Printers are repeated while the lab is watched. Their metrics need About.Series.
 	Printers []Printer
+	// Prompt adds a Snapshot as soon as the wire is connected, and whenever a fault or a node's phase has changed. It
+	// is for people who wait for the screen; measurements need Snapshots at regular intervals.
+	Prompt bool
 }
 
 // Watch yields a Snapshot at every interval until the loop ends or ctx is done. It yields an error, and ends, only if
@@ -95,18 +98,32 @@ func Watch(ctx context.Context, e Engine, options Options) iter.Seq2[telemetry.S
 		ticker := time.NewTicker(options.Interval)
 		defer ticker.Stop()
 		pause(ctx, minListEvery, listed) // so that links do not change their names after the first Snapshot
-		for {
+		var news <-chan struct{}
+		if options.Prompt {
+			news = c.latest.news
+		}
+		for inStep := false; ; {
+			var now time.Time
 			select {
 			case <-ctx.Done():
 				return
-			case now := <-ticker.C:
-				if !yield(c.snapshot(assembler, now), nil) {
-					return
+			case now = <-ticker.C:
+			case <-news:
+				pause(ctx, newsSettle, nil)
+				if !inStep { // the wire's streams have just begun, so each tick now follows their latest data
+					ticker.Reset(options.Interval)
 				}
+				now, inStep = time.Now(), true
+			}
+			if !yield(c.snapshot(assembler, now), nil) {
+				return
 			}
 		}
 	}
 }
+
+// newsSettle is how long a prompt Snapshot waits for the data that other sources send at the same moment.
+const newsSettle = 30 * time.Millisecond
 
 type collector struct {
 	engine  Engine
@@ -131,5 +148,28 @@ func pause(ctx context.Context, d time.Duration, wake <-chan struct{}) {
 	case <-ctx.Done():
 	case <-timer.C:
 	case <-wake:
+	}
+}
+
+// awaitHelper waits before the next connection to a helper. It returns at once when a helper runs that did not run in
+// the earlier state.
+func (c *collector) awaitHelper(ctx context.Context, earlier engine.State, kind string) {
+	lost, absent := helper.Find(earlier, kind)
+	ctx, cancel := context.WithTimeout(ctx, againAfter)
+	defer cancel()
+	for ctx.Err() == nil {
+		state, changed := c.latest.current()
+		if found, err := helper.Find(state, kind); err == nil && (absent != nil || found.ID != lost.ID) {
+			return
+		}
+		pause(ctx, againAfter, changed)
+	}
+}
+
+// notify wakes the reader of a channel with room for one signal, without waiting for it.
+func notify(wake chan<- struct{}) {
+	select {
+	case wake <- struct{}{}:
+	default:
 	}
 }

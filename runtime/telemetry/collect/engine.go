@@ -8,6 +8,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/runtime/crashlog"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/helper"
 )
 
 // looks are the delays, each after the previous one, at which the state is read after an event. The first one combines
@@ -85,6 +86,10 @@ func (c *collector) listen(ctx context.Context) error {
 func (c *collector) take(event engine.Event) bool {
 	if strings.HasPrefix(event.Action, "exec_") {
 		c.latest.command(event.ID)
+		state, _ := c.latest.current()
+		if wire, _ := helper.Find(state, engine.HelperWire); event.Action == "exec_die" && event.ID == wire.ID {
+			notify(c.latest.wireUsed)
+		}
 		return false
 	}
 	c.latest.set(func() {

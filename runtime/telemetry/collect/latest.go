@@ -39,6 +39,9 @@ type latest struct {
 	events  []engine.Event
 	starts  int // see startCount
 
+	wireUsed chan struct{} // signals that a command has closed its connection to the wire
+	news     chan struct{} // signals a change for Options.Prompt
+
 	counters   *wire.Counters
 	countersAt time.Time
 	records    []wire.Record
@@ -66,7 +69,7 @@ func newLatest(state engine.State) *latest {
 	return &latest{state: state, changed: make(chan struct{}), usage: map[string]engine.Usage{}, limits: map[string]engine.Detail{},
 		inside: map[string]assemble.Reading{}, refused: map[string]string{}, commands: map[string]bool{}, sources: map[string]telemetry.Source{},
 		requests: map[string]*requestStream{}, unread: map[string]error{}, printed: map[int][]printout{},
-		passed: map[string]bool{}}
+		passed: map[string]bool{}, wireUsed: make(chan struct{}, 1), news: make(chan struct{}, 1)}
 }
 
 // set changes the data.

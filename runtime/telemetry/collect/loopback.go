@@ -95,6 +95,8 @@ func (c *collector) readLoopback(ctx context.Context, node string, spec engine.C
 	if !ok {
 		return errNoOpener
 	}
+	requests, done := c.latest.expectRequests(node)
+	defer done()
 	stream, err := e.OpenContainer(ctx, spec)
 	if err != nil {
 		return err
@@ -107,6 +109,6 @@ func (c *collector) readLoopback(ctx context.Context, node string, spec engine.C
 		<-connection.Done()
 		cancel()
 	}()
-	c.keepRequests(ctx, node, connection)
+	c.keepRequests(ctx, node, requests, connection)
 	return connection.Err()
 }

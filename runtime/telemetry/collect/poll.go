@@ -94,9 +94,9 @@ func (c *collector) askUsage(ctx context.Context, state engine.State) {
 func (c *collector) pollInside(ctx context.Context) {
 	readers := component.CommandReaders()
 	lastCommands := time.Time{}
+	wait := insideEvery / 2 // the first rates need a second reading
 	for ctx.Err() == nil {
 		state, changed := c.latest.current()
-		wait := insideEvery
 		if !c.looksInside(state, readers) {
 			pause(ctx, insideEvery, changed)
 			continue
@@ -107,6 +107,7 @@ func (c *collector) pollInside(ctx context.Context) {
 		}
 		c.lookInside(ctx, state, readers, commands)
 		pause(ctx, wait, nil)
+		wait = insideEvery
 	}
 }
 

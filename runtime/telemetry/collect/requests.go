@@ -26,17 +26,23 @@ const (
 	maxReports = 240
 )
 
+// expectRequests adds the stream of a helper, which Snapshots list as not read yet until its first report.
+func (l *latest) expectRequests(node string) (s *requestStream, remove func()) {
+	s = &requestStream{}
+	l.set(func() { l.requests[node] = s })
+	return s, func() {
+		l.set(func() {
+			if l.requests[node] == s {
+				delete(l.requests, node)
+			}
+		})
+	}
+}
+
 // keepRequests feeds the reports of one helper into the Snapshots until ctx is done. The helper reads packets only
 // during this time. node is "" for the lab's wire, and otherwise the node whose network namespace the helper reads. A
 // failure is only reported as a Source, so the connection's other streams go on.
-func (c *collector) keepRequests(ctx context.Context, node string, connection probe.Streamer) {
-	s := &requestStream{}
-	c.latest.set(func() { c.latest.requests[node] = s })
-	defer c.latest.set(func() {
-		if c.latest.requests[node] == s {
-			delete(c.latest.requests, node)
-		}
-	})
+func (c *collector) keepRequests(ctx context.Context, node string, s *requestStream, connection probe.Streamer) {
 	for ctx.Err() == nil {
 		ask := linkreport.Ask{Interval: c.options.Interval, Tap: c.tap(node), Routes: c.routes(node)}
 		err := c.readRequests(ctx, s, connection, ask)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"reflect"
 	"time"
 
@@ -22,7 +23,7 @@ import (
 // killed or replaced by another `lab up`.
 func (c *collector) followWire(ctx context.Context) {
 	for ctx.Err() == nil {
-		state, changed := c.latest.current()
+		state, _ := c.latest.current()
 		err := c.wire(ctx, state)
 		c.latest.set(func() {
 			l := c.latest
@@ -32,11 +33,7 @@ func (c *collector) followWire(ctx context.Context) {
 			return
 		}
 		c.latest.source(sourceWire, stateAbsent, wordsOf(err))
-		if errors.Is(err, helper.ErrAbsent) {
-			pause(ctx, stateEvery, changed)
-			continue
-		}
-		pause(ctx, againAfter, nil)
+		c.awaitHelper(ctx, state, engine.HelperWire)
 	}
 }
 
@@ -80,7 +77,12 @@ func (c *collector) wire(ctx context.Context, state engine.State) error {
 	group.Go(func() error { return c.keepConfigured(ctx, client, topology, container.ID) })
 	group.Go(func() error { return c.keepFaults(ctx, client) })
 	group.Go(func() error { return c.keepSamples(ctx, connection) })
-	group.Go(func() error { c.keepRequests(ctx, "", connection); return nil })
+	group.Go(func() error {
+		stream, done := c.latest.expectRequests("")
+		defer done()
+		c.keepRequests(ctx, "", stream, connection)
+		return nil
+	})
 	if capabilities.Counters.Available() {
 		group.Go(func() error { return c.keepCounters(ctx, client) })
 	}
@@ -128,10 +130,13 @@ func (c *collector) keepCounters(ctx context.Context, client *wire.Client) error
 	return errors.New("the stream of counters ended")
 }
 
+// keepFaults reads the faults at every interval, and whenever they may have changed.
 func (c *collector) keepFaults(ctx context.Context, client *wire.Client) error {
 	ticker := time.NewTicker(c.options.Interval)
 	defer ticker.Stop()
+	var shown map[string]engine.Phase
 	for {
+		state, changed := c.latest.current()
 		records, err := client.Records(ctx)
 		if err != nil {
 			return err
@@ -146,12 +151,30 @@ func (c *collector) keepFaults(ctx context.Context, client *wire.Client) error {
 			records = []wire.Record{} // known not to exist
 		}
 		c.latest.set(func() { c.latest.records, c.latest.states = records, states })
+		if now := phasesAndFaults(state, records); !maps.Equal(now, shown) {
+			shown = now
+			notify(c.latest.news)
+		}
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
 		case <-ticker.C:
+		case <-changed:
+		case <-c.latest.wireUsed:
 		}
 	}
+}
+
+// phasesAndFaults returns the IDs of all containers with their phases, and those of the faults with none.
+func phasesAndFaults(state engine.State, records []wire.Record) map[string]engine.Phase {
+	all := map[string]engine.Phase{}
+	for _, container := range state.Containers {
+		all[container.ID] = container.Phase
+	}
+	for _, record := range records {
+		all[record.ID] = ""
+	}
+	return all
 }
 
 // keepSamples reads the nodes through the helper, and starts over when the nodes change.
