@@ -235,7 +235,7 @@ for (const [device, size] of Object.entries(devices)) {
     }
     await page.locator("#next-lab + p a").click();
     await page.getByRole("link", { name: "Install ddsctl" }).click();
-    await page.locator("pre code:has-text('git clone')").waitFor();
+    await page.locator("pre code:has-text('sudo make setup')").waitFor();
   });
 }
 
@@ -439,7 +439,7 @@ test("a copy button copies neither the prompt nor the output", async (t) => {
   for (const [name, shown, copied] of [
     ["docs/troubleshooting.html", "$ ddsctl doctor", /^ddsctl doctor$/],
     ["docs/exercises.html", "$ ddsctl lab init", /^ddsctl lab init .*\nddsctl lab lint .*$/],
-    ["docs/install.html", "git clone", /^git clone .*\ncd ddsctl$/],
+    ["docs/install.html", "sudo make setup", /^sudo make setup\nsudo usermod .*$/],
   ]) {
     await page.goto(name);
     await page.locator("pre", { hasText: shown }).getByRole("button").click();

@@ -16,13 +16,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// standIns replaces the clone and the compilation, which would need the network and take minutes. The prompt counts
-// the commands, and shows the exit code of the last one.
-const standIns = `git() {
-	local clone=$(basename "$2" .git)
-	[ "$1" = clone ] && mkdir -p "$clone/bin" && cp "$MAKEFILE" "$clone" && ln -s "$BUILT" "$clone/bin/ddsctl" &&
-		ln -s "$(dirname "$MAKEFILE")/.ci" "$clone"
-}
+// standIns enters a stand-in for the project's folder, and replaces the compilation, which would take minutes. The
+// prompt counts the commands, and shows the exit code of the last one.
+const standIns = `mkdir -p ddsctl/bin && cd ddsctl && cp "$MAKEFILE" . && ln -s "$BUILT" bin/ddsctl &&
+	ln -s "$(dirname "$MAKEFILE")/.ci" .
 make() { command make --old-file setup-optional-engine --old-file build "$@"; }
 PS1='[command $((ended++)) ended with $?] '
 `
@@ -96,8 +93,8 @@ func newHome(t *testing.T) string {
 	return home
 }
 
-// newcomersShell starts bash in an empty home folder, without ddsctl on its PATH. A newcomer has only one lab, so that
-// lab is the default among those of other tests.
+// newcomersShell starts bash in the project's folder in a new home, without ddsctl on its PATH. A newcomer has only one
+// lab, so that lab is the default among those of other tests.
 func newcomersShell(t *testing.T, u *user, lab string) *screen {
 	home := newHome(t)
 	require.NoError(t, writeFile(home+"/.bashrc", standIns))

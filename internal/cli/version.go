@@ -17,7 +17,7 @@ func newVersionCommand(con *console.Console) *cobra.Command {
 		Long: `Shows the version of ddsctl, and the commit that it was built from.
 
 For a development build, Go makes up a version from the date of its commit.
-Development builds stay compatible with each other: see docs/upgrading.md.`,
+For what keeps working after an upgrade, see docs/upgrading.md.`,
 		Args: command.Positional(cobra.NoArgs),
 		RunE: func(*cobra.Command, []string) error { return printVersion(con) },
 	}
