@@ -20,6 +20,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/internal/synth"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 	"github.com/ddsctl/ddsctl/tui/record"
 )
 
@@ -120,13 +121,13 @@ func TestAStillOfTheLabIsWhatALessonShowsAboveItsText(t *testing.T) {
 	for name := range recordings {
 		snapshots := recorded(t, name)
 		o := replayed(snapshots, theme.Options{})
-		page, _, err := StillLesson(t.Context(), o, Subject{}, 80, 29, len(snapshots))
+		page, _, err := StillLesson(t.Context(), o, lessonport.Subject{}, 80, 29, len(snapshots))
 		require.NoError(t, err)
 		above, _, hasText := strings.Cut(page.Encode(plain), "\n─ learn ─")
 		require.True(t, hasText, name)
 		_, want, _ := strings.Cut(above, "\n")
 
-		lab, err := StillLab(t.Context(), o, Subject{}, 80, 29, len(snapshots))
+		lab, err := StillLab(t.Context(), o, lessonport.Subject{}, 80, 29, len(snapshots))
 
 		require.NoError(t, err)
 		want = strings.TrimRight(want, "\n ")

@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 	"github.com/ddsctl/ddsctl/tui/internal/synth"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 	"github.com/ddsctl/ddsctl/tui/record"
 )
 
@@ -40,19 +41,19 @@ func outage(t *testing.T) ([]telemetry.Snapshot, *moment.Found) {
 
 // holdingPage is what a lesson with result cards needs.
 type holdingPage interface {
-	LessonPage
-	Presenter
+	lessonport.LessonPage
+	lessonport.Presenter
 	Hold(*card.Card, *moment.Found)
 }
 
 // holdingLesson has a step that ends with a moment, and then another step.
 type holdingLesson struct{ found *moment.Found }
 
-func (h holdingLesson) Play(ctx context.Context, page LessonPage) (string, error) {
+func (h holdingLesson) Play(ctx context.Context, page lessonport.LessonPage) (string, error) {
 	p := page.(holdingPage)
 	for step := range 2 {
 		p.Turn(step+1, 2)
-		p.Present(Subject{View: "up"})
+		p.Present(lessonport.Subject{View: "up"})
 		if step == 0 {
 			p.Hold(&card.Card{Sentence: h.found.Text}, h.found)
 		}

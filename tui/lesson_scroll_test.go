@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/lib/draw/card"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // numberedLines returns the lines "line 1." to "line COUNT.".
@@ -23,8 +24,8 @@ func numberedLines(count int) string {
 }
 
 // reading returns a terminal of 80 by 24 at the prompt of a step. A short step follows.
-func reading(t *testing.T, show func(page LessonScreen)) *Model {
-	return playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page LessonScreen) {
+func reading(t *testing.T, show func(page lessonport.LessonScreen)) *Model {
+	return playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page lessonport.LessonScreen) {
 		page.Turn(1, 2)
 		show(page)
 		_, _ = page.Ask(ctx, "[Enter: continue] ")
@@ -35,7 +36,7 @@ func reading(t *testing.T, show func(page LessonScreen)) *Model {
 
 func TestEnterShowsEveryLineBeforeItEndsAStep(t *testing.T) {
 	for lines, pages := range map[int]int{5: 1, 13: 1, 20: 1, 21: 2, 60: 4} {
-		m := reading(t, func(page LessonScreen) { _, _ = fmt.Fprint(page, numberedLines(lines)) })
+		m := reading(t, func(page lessonport.LessonScreen) { _, _ = fmt.Fprint(page, numberedLines(lines)) })
 		seen := m.plain()
 		for range pages - 1 {
 			require.Contains(t, m.plain(), "Enter: read on", lines)
@@ -54,7 +55,7 @@ func TestEnterShowsEveryLineBeforeItEndsAStep(t *testing.T) {
 }
 
 func TestATypedLineDoesNotWaitUntilTheTextIsRead(t *testing.T) {
-	m := reading(t, func(page LessonScreen) { _, _ = fmt.Fprint(page, numberedLines(60)) })
+	m := reading(t, func(page lessonport.LessonScreen) { _, _ = fmt.Fprint(page, numberedLines(60)) })
 	typeText(m, "s")
 	press(m, "enter")
 	wait(m)
@@ -63,7 +64,7 @@ func TestATypedLineDoesNotWaitUntilTheTextIsRead(t *testing.T) {
 
 func TestATextTakesTheRowsOfTheLabBeforeItNeedsAKey(t *testing.T) {
 	for lines, covered := range map[int]bool{12: false, 13: true, 20: true} {
-		m := reading(t, func(page LessonScreen) { _, _ = fmt.Fprint(page, numberedLines(lines)) })
+		m := reading(t, func(page lessonport.LessonScreen) { _, _ = fmt.Fprint(page, numberedLines(lines)) })
 		assert.Regexp(t, fmt.Sprintf(`(?s)line 1\..*line %d\.`, lines), m.plain())
 		assert.NotContains(t, m.plain(), "more line")
 		assert.Equal(t, covered, !strings.Contains(m.plain(), "twemproxy"), m.plain())
@@ -76,7 +77,7 @@ func TestATextTakesTheRowsOfTheLabBeforeItNeedsAKey(t *testing.T) {
 }
 
 func TestALongTextSaysHowMuchFollowsAndScrolls(t *testing.T) {
-	m := reading(t, func(page LessonScreen) { _, _ = fmt.Fprint(page, numberedLines(30)) })
+	m := reading(t, func(page lessonport.LessonScreen) { _, _ = fmt.Fprint(page, numberedLines(30)) })
 	require.Regexp(t, `(?s)line 1\..*line 20\..*↓ 10 more lines: space.*Enter: read on`, m.plain())
 	press(m, "down")
 	require.Regexp(t, `(?s)line 21\..*↓ 9 more lines`, m.plain())
@@ -89,9 +90,9 @@ func TestALongTextSaysHowMuchFollowsAndScrolls(t *testing.T) {
 
 func TestAResultCardStaysUntilTheLearnerScrolls(t *testing.T) {
 	all, found := outage(t)
-	lesson := scripted(func(ctx context.Context, page LessonScreen) {
+	lesson := scripted(func(ctx context.Context, page lessonport.LessonScreen) {
 		page.Turn(1, 1)
-		page.(holdingPage).Present(Subject{View: "up"})
+		page.(holdingPage).Present(lessonport.Subject{View: "up"})
 		page.(holdingPage).Hold(&card.Card{Sentence: found.Text}, found)
 		_, _ = fmt.Fprint(page, numberedLines(30))
 		_, _ = page.Ask(ctx, "[Enter: continue] ")
@@ -111,7 +112,7 @@ func TestAResultCardStaysUntilTheLearnerScrolls(t *testing.T) {
 
 func TestAHeadingStaysWithItsText(t *testing.T) {
 	for before := 12; before <= 20; before++ {
-		m := reading(t, func(page LessonScreen) {
+		m := reading(t, func(page lessonport.LessonScreen) {
 			_, _ = fmt.Fprint(page, numberedLines(before))
 			_ = page.Markdown("### Choosing a server\n\n`broker.go`:\n\n```\nfirst()\nsecond()\nthird()\nlast()\n```\n")
 		})
@@ -125,7 +126,7 @@ func TestAHeadingStaysWithItsText(t *testing.T) {
 }
 
 func TestTheLastLineOfACommandsOutputIsNotHidden(t *testing.T) {
-	m := playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page LessonScreen) {
+	m := playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page lessonport.LessonScreen) {
 		page.Turn(1, 1)
 		_ = page.Markdown("The command shows the current owner in its last line.")
 		_, _ = page.Ask(ctx, "[type commands] ")
@@ -140,7 +141,7 @@ func TestTheLastLineOfACommandsOutputIsNotHidden(t *testing.T) {
 
 func TestARepeatedCommandIsWrappedAndCanBeRecalled(t *testing.T) {
 	const command = `printf 'create("job/lock") = "0"\n\nput job/lock alice\n\nget job/lock\n\n' | etcdctl txn`
-	m := reading(t, func(page LessonScreen) {
+	m := reading(t, func(page lessonport.LessonScreen) {
 		_, _ = fmt.Fprintln(page, "$ "+command+"\nSUCCESS")
 		page.(interface{ Remember(string) }).Remember(command)
 	})

@@ -17,12 +17,13 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/internal/synth"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // shortLesson is a lesson with a command and a question.
 type shortLesson struct{ got []string }
 
-func (s *shortLesson) Play(ctx context.Context, page LessonPage) (string, error) {
+func (s *shortLesson) Play(ctx context.Context, page lessonport.LessonPage) (string, error) {
 	page.Turn(1, 2)
 	_ = page.Markdown("Kill a shard:\n\n    $ ddsctl fault inject kill redis-2\n")
 	for i, prompt := range []string{"[Enter: run it, s: skip it, ?: help] ", "[your answer, h: hint, s: skip, ?: help] ", "[your answer, h: hint, s: skip, ?: help] "} {
@@ -90,10 +91,10 @@ func TestALessonGoesOnBehindOtherPages(t *testing.T) {
 }
 
 // scripted is a lesson that a test writes as a function.
-type scripted func(ctx context.Context, page LessonScreen)
+type scripted func(ctx context.Context, page lessonport.LessonScreen)
 
-func (s scripted) Play(ctx context.Context, page LessonPage) (string, error) {
-	s(ctx, page.(LessonScreen))
+func (s scripted) Play(ctx context.Context, page lessonport.LessonPage) (string, error) {
+	s(ctx, page.(lessonport.LessonScreen))
 	return "", nil
 }
 
@@ -109,7 +110,7 @@ func playing(t *testing.T, width, height int, snapshots []telemetry.Snapshot, le
 }
 
 func TestQClosesATextAtOnceButWaitsForEnterInALesson(t *testing.T) {
-	m := playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page LessonScreen) {
+	m := playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page lessonport.LessonScreen) {
 		_ = page.Markdown(strings.Repeat("A long text.\n\n", 40))
 		page.(interface{ Read(context.Context) }).Read(ctx)
 		_, _ = page.Ask(ctx, "[your answer] ")
@@ -128,7 +129,7 @@ func TestTheKeysAtThePromptNeverCoverALongActivity(t *testing.T) {
 		"check 2 of 6: dictionary-2 restarts; measuring, 15 s left": false,
 		"lab  restoring the lab":                                    true,
 	} {
-		m := playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page LessonScreen) {
+		m := playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page lessonport.LessonScreen) {
 			_, _ = page.Ask(ctx, "[Enter: check] ")
 			page.Progress().(interface{ Status(activity.Activity) }).Status(activity.Activity{Text: text})
 			<-ctx.Done()
@@ -149,18 +150,18 @@ func TestGoldenFramesOfALesson(t *testing.T) {
 		return 100 * recent[len(recent)-1].Traffic[0].ErrorRate(), true
 	}
 	for _, size := range [][2]int{{80, 24}, {120, 36}, {180, 50}} {
-		m := playing(t, size[0], size[1], snapshots[:11], func(ctx context.Context, page LessonScreen) {
+		m := playing(t, size[0], size[1], snapshots[:11], func(ctx context.Context, page lessonport.LessonScreen) {
 			page.Place("lab 2 of 8: sharded-redis")
 			page.Turn(3, 9)
 			_ = page.Markdown("## 3/9  A shard dies\n\nOne of the three shards dies. What percentage of the requests fails?")
 			_, _ = page.Ask(ctx, "[your answer, h: hint, s: skip, ?: help] ")
-			page.Predict(Prediction{Answer: 20, Unit: "%", Value: failing})
+			page.Predict(lessonport.Prediction{Answer: 20, Unit: "%", Value: failing})
 			done := page.Measure()
 			_, _ = page.Ask(ctx, "[measuring] ")
 			done()
 			_, _ = fmt.Fprintln(page, "✗  A shard dies")
 			_, _ = page.Ask(ctx, "[your answer, h: hint, s: skip, ?: help] ")
-			page.Predict(Prediction{Answer: 40, Unit: "%", Value: failing}) // graded by the same measurement
+			page.Predict(lessonport.Prediction{Answer: 40, Unit: "%", Value: failing}) // graded by the same measurement
 			_, _ = page.Ask(ctx, "[your answer, h: hint, s: skip, ?: help] ")
 			page.Turn(4, 9)
 			_, _ = page.Ask(ctx, "[Enter: continue] ")
@@ -203,7 +204,7 @@ func TestGoldenFramesOfALesson(t *testing.T) {
 }
 
 func TestTablesAndCommandsFitThePageAndProgressStaysOffIt(t *testing.T) {
-	m := playing(t, 80, 40, recorded(t, "sharded-redis"), func(ctx context.Context, page LessonScreen) {
+	m := playing(t, 80, 40, recorded(t, "sharded-redis"), func(ctx context.Context, page lessonport.LessonScreen) {
 		_ = page.Markdown("    $ ddsctl fault inject delay model-serving 'queue->model-1' --delay 1s --for 20s --jitter 100ms")
 		_, _ = fmt.Fprintln(page.Progress(), "✓ model-1  recreated")
 		_, _ = fmt.Fprint(page, "the figures:\n"+
@@ -222,7 +223,7 @@ func TestTablesAndCommandsFitThePageAndProgressStaysOffIt(t *testing.T) {
 
 func TestCtrlCStopsACommandOfTheLearnerBeforeItQuits(t *testing.T) {
 	stopped := false
-	m := playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page LessonScreen) {
+	m := playing(t, 80, 24, recorded(t, "sharded-redis"), func(ctx context.Context, page lessonport.LessonScreen) {
 		page.Interruptible(func() { stopped = true })
 		_, _ = page.Ask(ctx, "[running] ")
 	})

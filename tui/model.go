@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/internal/page/picker"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // Options configure the dashboard.
@@ -27,7 +28,7 @@ type Options struct {
 	// Session is the lab to open first; nil opens the picker.
 	Session *Session
 	// Course is a lesson that starts and chooses its labs itself. The dashboard opens on its page and ends with it.
-	Course Lesson
+	Course lessonport.Lesson
 	Now    func() time.Time
 	// Choose is the lab of the catalogue to select in the picker, or "".
 	Choose string

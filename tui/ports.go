@@ -31,25 +31,3 @@ type (
 	// Commander runs ddsctl command lines.
 	Commander = port.Commander
 )
-
-// What lessons and the dashboard know of each other.
-type (
-	// Lesson leads a learner through a lab.
-	Lesson = port.Lesson
-	// LessonPage shows the steps of a lesson.
-	LessonPage = port.LessonPage
-	// LessonScreen is a LessonPage with the live lab beside it.
-	LessonScreen = port.LessonScreen
-	// Prediction is a number that a learner has predicted.
-	Prediction = port.Prediction
-	// Presenter is a LessonScreen that adapts the live lab to each step.
-	Presenter = port.Presenter
-	// Subject is what the live lab beside a lesson shows during a step.
-	Subject = port.Subject
-	// WorkbenchScreen is a LessonScreen that can also show the stages and the output of a learner's program.
-	WorkbenchScreen = port.WorkbenchScreen
-	// Workbench is the state of a learner's program.
-	Workbench = port.Workbench
-	// Stage is a row in the list of stages.
-	Stage = port.Stage
-)

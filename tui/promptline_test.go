@@ -9,13 +9,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/tui/internal/synth"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // atPrompt returns a dashboard with a lesson that asks again and again, and the lines that it has got.
 func atPrompt(t *testing.T) (*Model, *[]string) {
 	m, _, _ := acting(t, synth.ShardedRedis())
 	var got []string
-	m.lab.Feed.Session.Lesson = scripted(func(ctx context.Context, page LessonScreen) {
+	m.lab.Feed.Session.Lesson = scripted(func(ctx context.Context, page lessonport.LessonScreen) {
 		for {
 			line, err := page.Ask(ctx, "[type] ")
 			if err != nil {

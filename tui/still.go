@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/tui/internal/lesson"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // Still draws one frame of a lab without a terminal. It waits for the given number of Snapshots first, or for fewer if
@@ -25,7 +26,7 @@ func Still(ctx context.Context, o Options, width, height, snapshots int) (*cell.
 
 // StillLesson is like Still, but draws the page of a lesson, without its text. If a recorded lesson ends at the moment
 // of a step, the page shows its result card.
-func StillLesson(ctx context.Context, o Options, subject Subject, width, height, snapshots int) (
+func StillLesson(ctx context.Context, o Options, subject lessonport.Subject, width, height, snapshots int) (
 	canvas *cell.Canvas, look *theme.Theme, err error,
 ) {
 	return still(ctx, o, width, height, snapshots, func(m *Model) *cell.Canvas { return m.lessonFrame(subject) })
@@ -33,7 +34,7 @@ func StillLesson(ctx context.Context, o Options, subject Subject, width, height,
 
 // StillLab is like StillLesson, but returns only the rows between the header and the text, without empty ones at the
 // end.
-func StillLab(ctx context.Context, o Options, subject Subject, width, height, snapshots int) (*cell.Canvas, error) {
+func StillLab(ctx context.Context, o Options, subject lessonport.Subject, width, height, snapshots int) (*cell.Canvas, error) {
 	canvas, _, err := still(ctx, o, width, height, snapshots, func(m *Model) *cell.Canvas {
 		const header = 1
 		frame := m.lessonFrame(subject)
@@ -72,7 +73,7 @@ func isEmptyRow(c *cell.Canvas, y int) bool {
 }
 
 // lessonFrame draws the page of a lesson that has no text.
-func (m *Model) lessonFrame(subject Subject) *cell.Canvas {
+func (m *Model) lessonFrame(subject lessonport.Subject) *cell.Canvas {
 	l := lesson.New()
 	l.Subject, l.Prompt, l.Result = subject, "Enter: continue", m.lab.Recorded.Result
 	if step := m.lab.Recorded.Current(); step != nil && step.Found != nil {

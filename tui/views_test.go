@@ -17,6 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/tui/internal/lesson"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/internal/synth"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 	"github.com/ddsctl/ddsctl/tui/record"
 )
 
@@ -51,7 +52,7 @@ func TestTheFirstPageShowsTheViewsInTurn(t *testing.T) {
 func TestViewsGiveNothingAway(t *testing.T) {
 	m, lab := viewing(t, shardViews, 120, 36)
 	l := lesson.New()
-	l.Subject = Subject{View: "up", Open: true}
+	l.Subject = lessonport.Subject{View: "up", Open: true}
 	m.services.Lessons.Put(m.lab.Project(), l)
 	assert.NotContains(t, m.plain(), "who ", "not on the first page either")
 	m.tabs.Open(page.Learn)
@@ -90,7 +91,7 @@ func TestTheTopologyStaysInPlaceThroughALesson(t *testing.T) {
 		m.services.Lessons.Put(m.lab.Project(), l)
 		m.tabs.Open(page.Learn)
 		places := map[[2]cell.Rect]bool{}
-		for _, l.Subject = range []Subject{{}, {View: "work"}, {View: "three", Nodes: []string{"twemproxy"}},
+		for _, l.Subject = range []lessonport.Subject{{}, {View: "work"}, {View: "three", Nodes: []string{"twemproxy"}},
 			{View: "work", Open: true}} {
 			m.Frame()
 			box, drawn := m.lab.Graph.Place("twemproxy")

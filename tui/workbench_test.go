@@ -17,15 +17,16 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/tui/internal/lesson"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 func TestASmallTerminalShowsTheEndOfACounterexample(t *testing.T) {
 	for calls := 1; calls <= 7; calls++ {
-		m := playing(t, 80, 24, recorded(t, "sharded-redis")[:11], func(ctx context.Context, lesson LessonScreen) {
-			page := lesson.(WorkbenchScreen)
-			stages := slices.Repeat([]Stage{{Title: "passed", Verdict: expect.Holds}}, 6)
-			stages[4] = Stage{Title: "one probe at a time", Verdict: expect.Fails, Current: true}
-			page.Workbench(&Workbench{Stages: stages, Output: func() []string { return make([]string, 30) }})
+		m := playing(t, 80, 24, recorded(t, "sharded-redis")[:11], func(ctx context.Context, lesson lessonport.LessonScreen) {
+			page := lesson.(lessonport.WorkbenchScreen)
+			stages := slices.Repeat([]lessonport.Stage{{Title: "passed", Verdict: expect.Holds}}, 6)
+			stages[4] = lessonport.Stage{Title: "one probe at a time", Verdict: expect.Fails, Current: true}
+			page.Workbench(&lessonport.Workbench{Stages: stages, Output: func() []string { return make([]string, 30) }})
 			_, _ = fmt.Fprintln(page, "✗ the reason"+strings.Repeat(" fills three rows", 11))
 			var d sequence.Diagram
 			for i := range calls {
@@ -44,9 +45,9 @@ func TestASmallTerminalShowsTheEndOfACounterexample(t *testing.T) {
 }
 
 func TestAFailureOfAnEarlierVersionIsNotShown(t *testing.T) {
-	m := playing(t, 120, 36, recorded(t, "sharded-redis")[:11], func(ctx context.Context, lesson LessonScreen) {
-		page := lesson.(WorkbenchScreen)
-		page.Workbench(&Workbench{Stages: []Stage{{Verdict: expect.Holds, Stale: true},
+	m := playing(t, 120, 36, recorded(t, "sharded-redis")[:11], func(ctx context.Context, lesson lessonport.LessonScreen) {
+		page := lesson.(lessonport.WorkbenchScreen)
+		page.Workbench(&lessonport.Workbench{Stages: []lessonport.Stage{{Verdict: expect.Holds, Stale: true},
 			{Verdict: expect.Fails, Stale: true}, {Verdict: expect.Fails}}})
 		_, _ = page.Ask(ctx, "Enter: run again")
 	})
@@ -55,18 +56,18 @@ func TestAFailureOfAnEarlierVersionIsNotShown(t *testing.T) {
 
 func TestTheErrorsOfTheLastCheckAreNotShownBesideAPass(t *testing.T) {
 	snapshots := recorded(t, "sharded-redis")[:11]
-	passed := Stage{Verdict: expect.Holds}
+	passed := lessonport.Stage{Verdict: expect.Holds}
 	for name, c := range map[string]struct {
-		bench   Workbench
+		bench   lessonport.Workbench
 		figures bool
 	}{
-		"all pass":           {Workbench{Stages: []Stage{passed, passed}}, false},
-		"one fails":          {Workbench{Stages: []Stage{passed, {Verdict: expect.Fails}}}, true},
-		"an earlier version": {Workbench{Stages: []Stage{passed, {Verdict: expect.Holds, Stale: true}}}, true},
-		"a comparison runs":  {Workbench{Stages: []Stage{passed, passed}, Doing: "measuring"}, true},
+		"all pass":           {lessonport.Workbench{Stages: []lessonport.Stage{passed, passed}}, false},
+		"one fails":          {lessonport.Workbench{Stages: []lessonport.Stage{passed, {Verdict: expect.Fails}}}, true},
+		"an earlier version": {lessonport.Workbench{Stages: []lessonport.Stage{passed, {Verdict: expect.Holds, Stale: true}}}, true},
+		"a comparison runs":  {lessonport.Workbench{Stages: []lessonport.Stage{passed, passed}, Doing: "measuring"}, true},
 	} {
-		m := playing(t, 120, 36, snapshots, func(ctx context.Context, lesson LessonScreen) {
-			lesson.(WorkbenchScreen).Workbench(&c.bench)
+		m := playing(t, 120, 36, snapshots, func(ctx context.Context, lesson lessonport.LessonScreen) {
+			lesson.(lessonport.WorkbenchScreen).Workbench(&c.bench)
 			_, _ = lesson.Ask(ctx, "Enter: run again")
 		})
 		require.Contains(t, m.plain(), "redis-1", name)
@@ -91,12 +92,12 @@ func TestAWorkbenchDrawsTheClientOnlyOnceItHasSentSomething(t *testing.T) {
 func TestGoldenFramesOfAWorkbench(t *testing.T) {
 	at := func(ms time.Duration) time.Time { return time.Unix(1_700_000_000, 0).Add(ms * time.Millisecond) }
 	for _, size := range [][2]int{{80, 24}, {120, 36}, {180, 50}} {
-		m := playing(t, size[0], size[1], recorded(t, "sharded-redis")[:11], func(ctx context.Context, lesson LessonScreen) {
-			page := lesson.(WorkbenchScreen)
+		m := playing(t, size[0], size[1], recorded(t, "sharded-redis")[:11], func(ctx context.Context, lesson lessonport.LessonScreen) {
+			page := lesson.(lessonport.WorkbenchScreen)
 			page.Place("my-proxy/main.py")
 			_ = page.Markdown("The text of an earlier stage.")
 			page.Clear("stage 3 of 4")
-			page.Workbench(&Workbench{Output: func() []string { return []string{"listening", "\x1b[2Jno route to redis-2"} }, Stages: []Stage{
+			page.Workbench(&lessonport.Workbench{Output: func() []string { return []string{"listening", "\x1b[2Jno route to redis-2"} }, Stages: []lessonport.Stage{
 				{Title: "it forwards", Verdict: expect.Holds, Stale: true}, {Title: "even shares", Verdict: expect.Holds},
 				{Title: "a shard dies", Verdict: expect.Fails, Current: true}, {Title: "few keys move"}}})
 			_, _ = fmt.Fprintln(page, "✗ 1 of 2 requests failed")

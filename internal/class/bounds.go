@@ -7,9 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"time"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Limits of a submission. They bound what a student can make the server store at once. The server itself limits how
@@ -37,10 +38,10 @@ func (MalformedError) Unwrap() error   { return ErrMalformed }
 func malformed(format string, args ...any) error { return MalformedError{fmt.Sprintf(format, args...)} }
 
 var (
-	keyPattern = regexp.MustCompile(`^[0-9a-f]{32}$`)
-	idPattern  = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
-	whoPattern = regexp.MustCompile(`^[0-9a-f]{16}$`)
-	sumPattern = regexp.MustCompile(`^[0-9a-f]{64}$`)
+	keyPattern = lazyre.New(`^[0-9a-f]{32}$`)
+	idPattern  = lazyre.New(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
+	whoPattern = lazyre.New(`^[0-9a-f]{16}$`)
+	sumPattern = lazyre.New(`^[0-9a-f]{64}$`)
 )
 
 // ID reports whether a text is a valid name for a lab or an exercise.

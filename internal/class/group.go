@@ -1,9 +1,10 @@
 package class
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Groups returns the groups in a text that separates them by commas or semicolons, as Student.Group does.
@@ -16,7 +17,7 @@ func Groups(text string) (list []string) {
 	return list
 }
 
-var conjunction = regexp.MustCompile(`(?i)\sand\s`)
+var conjunction = lazyre.New(`(?i)\sand\s`)
 
 // EachGroup is like Groups, but also divides at the word "and", as InGroup does.
 func EachGroup(text string) []string { return Groups(conjunction.ReplaceAllString(text, ",")) }

@@ -1,8 +1,9 @@
 package class
 
 import (
-	"regexp"
 	"time"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // MaxLabBytes limits the size of the archive of a lecturer's lab.
@@ -22,7 +23,7 @@ type Offer struct {
 	OwnCommands bool `json:"own_commands,omitempty"`
 }
 
-var versionPattern = regexp.MustCompile(`^[0-9a-f]{16}$`)
+var versionPattern = lazyre.New(`^[0-9a-f]{16}$`)
 
 // LabVersion returns the version of the lab in an archive.
 func LabVersion(archive []byte) string { return Digest(archive)[:16] }

@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"regexp"
-
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/internal/class/member"
@@ -26,6 +24,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/cli/tap"
 	"github.com/ddsctl/ddsctl/internal/cli/traffic"
 	"github.com/ddsctl/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // rootSummary is also the first paragraph of the README.
@@ -39,7 +38,7 @@ After a command, -h prints a summary with the common flags. --help prints the
 full description and all flags.`
 
 // usesClassLabs matches the commands that first fetch new labs from the student's class.
-var usesClassLabs = regexp.MustCompile(`^ddsctl (learn|implement|design|experiment|incident( list)?|exercise \w+|` +
+var usesClassLabs = lazyre.New(`^ddsctl (learn|implement|design|experiment|incident( list)?|exercise \w+|` +
 	`lab (up|init|list|show)|class assignments)$`)
 
 // Root returns the tree of commands.

@@ -4,7 +4,6 @@ package console
 import (
 	"bufio"
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"os"
@@ -21,7 +20,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
-	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // Console is the user's side of a command: its streams, and how to print to them.
@@ -47,8 +46,8 @@ type Console struct {
 
 // Page is the dashboard's page for a lesson, a program or an incident.
 type Page interface {
-	tui.Presenter
-	tui.WorkbenchScreen
+	lessonport.Presenter
+	lessonport.WorkbenchScreen
 	// OnCall makes the page that of an incident, and brings it to the front.
 	OnCall()
 	// Read waits while the learner reads a text that asks nothing, until they close it.
@@ -168,11 +167,6 @@ func (c *Console) Say(format string, args ...any) {
 func (c *Console) Tell(format string, args ...any) {
 	c.silence.Break()
 	_, _ = io.WriteString(c.Stdout, output.Tame(fmt.Sprintf(format+"\n", args...)))
-}
-
-// PrintJSONLine prints an item of a stream as one line of JSON.
-func PrintJSONLine(w io.Writer, item any) error {
-	return json.NewEncoder(w).Encode(output.FillEmptyLists(item))
 }
 
 // Height returns the number of rows of w, or 24 if it is not a terminal.

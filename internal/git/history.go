@@ -3,12 +3,12 @@ package git
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
 
@@ -111,8 +111,8 @@ func (h history) parents(ctx context.Context) (commits []string) {
 }
 
 var (
-	fullHash  = regexp.MustCompile(`^([0-9a-f]{40}|[0-9a-f]{64})$`)
-	shortHash = regexp.MustCompile(`^[0-9a-f]{7,}$`)
+	fullHash  = lazyre.New(`^([0-9a-f]{40}|[0-9a-f]{64})$`)
+	shortHash = lazyre.New(`^[0-9a-f]{7,}$`)
 )
 
 // howToGet returns the next step for a name that the clone does not know.

@@ -52,11 +52,11 @@ func splitQuestion(ctx context.Context, argument string, trust bool) (ref, quest
 		return err == nil && !lab.Plain()
 	}
 
-	at := strings.LastIndex(argument, "/")
-	if _, err := os.Stat(argument); err == nil || at <= 0 || isLab(argument) || !isLab(argument[:at]) {
+	before, after, found := strings.CutLast(argument, "/")
+	if _, err := os.Stat(argument); err == nil || !found || before == "" || isLab(argument) || !isLab(before) {
 		return argument, ""
 	}
-	return argument[:at], argument[at+1:]
+	return before, after
 }
 
 // nameOf returns a name that differs for each choice of questions.

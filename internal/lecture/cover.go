@@ -3,11 +3,11 @@ package lecture
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/plural"
 )
 
@@ -148,7 +148,7 @@ func (l *lecture) coverBody() slide.Block {
 	return nil
 }
 
-var loopback = regexp.MustCompile(`//(127\.|localhost\b|\[::1\])`)
+var loopback = lazyre.New(`//(127\.|localhost\b|\[::1\])`)
 
 func (l *lecture) invitation() slide.Slide {
 	reach := cmp.Or(l.warning, "Only the voting page is reachable from the network.")

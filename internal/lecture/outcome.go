@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"time"
 
@@ -16,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/draw/card"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	trials "github.com/ddsctl/ddsctl/scenarios/experiment"
@@ -152,7 +152,7 @@ func isCommonAttempt(n recording.Note) bool {
 }
 
 // quantity matches a number with its unit, but no output of a command.
-var quantity = regexp.MustCompile(`^[\d.]+ ?[\pL%/]{0,5}$`)
+var quantity = lazyre.New(`^[\d.]+ ?[\pL%/]{0,5}$`)
 
 func claimsIn(ctx context.Context, notes []recording.Note, it *item) (checks []exercise.Check) {
 	if it.demo.Declared == nil {

@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 	"github.com/ddsctl/ddsctl/tui/record"
 )
 
@@ -160,7 +161,7 @@ func (p *part) frame(ctx context.Context, step moment.Step, seen []telemetry.Sna
 	if p.lab.Format != nil {
 		session.Views, session.Outcome = p.lab.Format.Views, p.lab.Format.Outcome
 	}
-	subject := tui.Subject{View: step.View, Nodes: step.Nodes}
+	subject := lessonport.Subject{View: step.View, Nodes: step.Nodes}
 	canvas, err := tui.StillLab(ctx, tui.Options{Session: session}, subject, slide.Width, lessonRows, len(seen))
 	if err != nil {
 		return slide.Plain("the lab cannot be drawn: "+err.Error(), cell.Dim)

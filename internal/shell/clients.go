@@ -3,11 +3,11 @@ package shell
 import (
 	"context"
 	"net/url"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/labshell"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -15,7 +15,7 @@ import (
 func IsKnown(name string) bool { return IsTool(name) || labshell.Has(name) }
 
 // loopback matches an argument with an address of this machine, where the lab's published ports are.
-var loopback = regexp.MustCompile(`127\.0\.0\.1|localhost|\[::1\]`)
+var loopback = lazyre.New(`127\.0\.0\.1|localhost|\[::1\]`)
 
 // runsInLab reports whether a call belongs into the lab's shell. Guides use curl and redis-cli with published ports, so
 // these go there only if they name a node. jq needs no network.

@@ -4,22 +4,23 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
 
 	"mvdan.cc/sh/v3/interp"
 	"mvdan.cc/sh/v3/syntax"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Options of curl.
 var (
 	// curlChoice matches those that decide about its progress meter, or that must come first.
-	curlChoice = regexp.MustCompile(`^(-[a-zA-Z]*[sq#][a-zA-Z]*|--silent|--disable|--(no-)?progress-(bar|meter))$`)
-	curlSilent = regexp.MustCompile(`^(-[a-zA-Z]*s[a-zA-Z]*|--silent)$`)
+	curlChoice = lazyre.New(`^(-[a-zA-Z]*[sq#][a-zA-Z]*|--silent|--disable|--(no-)?progress-(bar|meter))$`)
+	curlSilent = lazyre.New(`^(-[a-zA-Z]*s[a-zA-Z]*|--silent)$`)
 	// curlSpeaks matches those with which it writes to standard error although it is silent, or that must come first.
-	curlSpeaks = regexp.MustCompile(`^(-[a-zA-Z]*[Svq][a-zA-Z]*|--show-error|--verbose|--disable|--stderr)$`)
+	curlSpeaks = lazyre.New(`^(-[a-zA-Z]*[Svq][a-zA-Z]*|--show-error|--verbose|--disable|--stderr)$`)
 )
 
 // withoutMeter turns off the progress meter of curl, which it prints whenever its output is not a terminal. Older

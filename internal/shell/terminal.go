@@ -5,12 +5,12 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // fullScreen lists programs that always need the terminal.
@@ -21,12 +21,12 @@ var fullScreen = []string{
 
 // interactive matches commands that read keys: a shell or a client without a command, also in a container, and the
 // dashboard.
-var interactive = regexp.MustCompile(
+var interactive = lazyre.New(
 	`^(ddsctl lab (exec .*|shell( .*)? --) )?(sh|bash|zsh|fish|pwsh|cmd|python3?` +
 		`|(redis-cli|mysql|mariadb)( -[hpPunD] ?\S+| -p)*)$` +
 		`|^ddsctl (dash( [^-]\S*)?$|lab shell( -?[^- ]\S*| --\S+)*$)|^(docker|podman|kubectl) .* -it `)
 
-var quoted = regexp.MustCompile(`'[^']*'|"[^"]*"`)
+var quoted = lazyre.New(`'[^']*'|"[^"]*"`)
 
 func isEditor(program string) bool {
 	return program == programName(os.Getenv("EDITOR")) || program == programName(os.Getenv("VISUAL"))
@@ -107,7 +107,7 @@ func (p Prompt) suspended(ctx context.Context, line string) error {
 }
 
 // linkOrQuoted matches a link as the dashboard names it, such as web->db or web<->db, or a text in quotes.
-var linkOrQuoted = regexp.MustCompile(quoted.String() + `|[\w*][\w.*,-]*<?->[\w*][\w.*,:-]*`)
+var linkOrQuoted = lazyre.New(quoted.String() + `|[\w*][\w.*,-]*<?->[\w*][\w.*,:-]*`)
 
 // quoteLinks puts the links in a command of ddsctl into quotes. A shell would read their arrows as redirections.
 func quoteLinks(line string) string {

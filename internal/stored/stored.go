@@ -5,11 +5,12 @@ package stored
 import (
 	"crypto/rand"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"time"
 
 	"github.com/adrg/xdg"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // DebugLogs is the pattern for the names of debug logs, which are in the temporary folder.
@@ -23,7 +24,7 @@ func Experiments() string { return filepath.Join(stateFolder(), "experiments") }
 // Logs returns the folder with the logs of private copies, and with the responses that reports leave out.
 func Logs() string { return filepath.Join(stateFolder(), "logs") }
 
-var notInNames = regexp.MustCompile(`[^\pL\pN]+`)
+var notInNames = lazyre.New(`[^\pL\pN]+`)
 
 // Name returns the words of a text as the name of a file.
 func Name(text string) string { return strings.Trim(notInNames.ReplaceAllString(text, "-"), "-") }

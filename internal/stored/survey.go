@@ -5,12 +5,12 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"time"
 
 	"github.com/adrg/xdg"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/scenarios/record"
 )
 
@@ -45,9 +45,9 @@ func (r Record) IsOld(now time.Time) bool {
 
 // The names that record.Store and NewName generate, and those of logs.
 var (
-	runName      = regexp.MustCompile(`^\d{8}-\d{6}(-\d+)?$`)
-	evidenceName = regexp.MustCompile(`(^|-)\d{8}-\d{6}-[a-z2-7]{6}$`)
-	logName      = regexp.MustCompile(`\.log$`)
+	runName      = lazyre.New(`^\d{8}-\d{6}(-\d+)?$`)
+	evidenceName = lazyre.New(`(^|-)\d{8}-\d{6}-[a-z2-7]{6}$`)
+	logName      = lazyre.New(`\.log$`)
 )
 
 // Runs returns the folder with the runs that were saved without --out.
@@ -59,7 +59,7 @@ func Cache() string { return filepath.Join(xdg.CacheHome, "ddsctl") }
 // Records returns all of the user's records. It leaves out what it cannot read.
 func Records(ctx context.Context) ([]Record, error) {
 	var all []Record
-	add := func(kind Kind, paths []string, name *regexp.Regexp, latest []string) {
+	add := func(kind Kind, paths []string, name *lazyre.Regexp, latest []string) {
 		for _, path := range paths {
 			r := Record{Kind: kind, Path: path, isNamedByDdsctl: name.MatchString(filepath.Base(path))}
 			r.Bytes, r.Changed = measure(ctx, path)

@@ -7,13 +7,13 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
 	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
@@ -168,7 +168,7 @@ func (o Source) usedVariables(ctx context.Context, ref string, lab *labs.Lab) (m
 	return used, ctx.Err()
 }
 
-var identifier = regexp.MustCompile(`[A-Za-z_]\w*`)
+var identifier = lazyre.New(`[A-Za-z_]\w*`)
 
 // mentionedVariables returns the sorted names in an environment that a lab's files contain, and those of Compose.
 func mentionedVariables(lab *labs.Lab, environment map[string]string) []string {

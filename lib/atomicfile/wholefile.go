@@ -10,11 +10,12 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"time"
 
 	"github.com/rogpeppe/go-internal/robustio"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Put replaces the file at path with content. Its folder must exist.
@@ -96,4 +97,4 @@ func Unfinished(folder string, before time.Time) ([]string, error) {
 }
 
 // unfinished matches the names that os.CreateTemp generates in writeThen.
-var unfinished = regexp.MustCompile(`^\..+-[0-9]+$`)
+var unfinished = lazyre.New(`^\..+-[0-9]+$`)

@@ -4,8 +4,9 @@
 package braces
 
 import (
-	"regexp"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Language is a language that has words in braces of its own.
@@ -18,11 +19,11 @@ const (
 )
 
 var (
-	word    = regexp.MustCompile(`\{[A-Za-z_]\w*\}`)
-	doubled = regexp.MustCompile(`\{\{[A-Za-z_]\w*\}\}`)
+	word    = lazyre.New(`\{[A-Za-z_]\w*\}`)
+	doubled = lazyre.New(`\{\{[A-Za-z_]\w*\}\}`)
 	// document matches the start of GraphQL: in a body of its own, in JSON, or in a form or URL. The first group is
 	// what precedes it, and the second is its first word.
-	document = regexp.MustCompile(`(^|"query"\s*:\s*"|\bquery=)` + space +
+	document = lazyre.New(`(^|"query"\s*:\s*"|\bquery=)` + space +
 		`(?:(query|mutation|subscription|fragment)(?:[\s{(+%\\])|\{` + space + `[A-Za-z_.])`)
 )
 

@@ -2,17 +2,18 @@ package braces
 
 import (
 	"encoding/json"
-	"regexp"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 var (
 	// Filled matches what is replaced before a request is sent: variables and placeholders.
-	Filled = regexp.MustCompile(`\$\{[A-Z_][A-Z0-9_]*\}|\{[A-Za-z_][A-Za-z0-9_]*\}`)
+	Filled = lazyre.New(`\$\{[A-Z_][A-Z0-9_]*\}|\{[A-Za-z_][A-Za-z0-9_]*\}`)
 	// token matches a string of JSON, or a number or word that may contain placeholders.
-	token = regexp.MustCompile(quotes + `|(?:` + Filled.String() + `|[\w.+-])+`)
+	token = lazyre.New(quotes + `|(?:` + Filled.String() + `|[\w.+-])+`)
 	// startOfJSON matches the start of an object up to its first colon, or of an array up to its first comma.
-	startOfJSON = regexp.MustCompile(`^(?:` + gap + `\[)*` + gap + `\{` + gap + quotes + gap + `:` +
+	startOfJSON = lazyre.New(`^(?:` + gap + `\[)*` + gap + `\{` + gap + quotes + gap + `:` +
 		`|^` + gap + `\[` + gap + quotes + gap + `,`)
 )
 

@@ -3,9 +3,10 @@ package network
 import (
 	"net"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file finds the addresses at which others in the same room can reach this machine.
@@ -18,7 +19,7 @@ func LANAddresses() []net.IP {
 }
 
 // virtual matches the devices of container engines and virtual machines.
-var virtual = regexp.MustCompile(`(?i)^(docker|br-|bridge|podman|cni|virbr|veth|vmnet|vmware|vbox|virtualbox)`)
+var virtual = lazyre.New(`(?i)^(docker|br-|bridge|podman|cni|virbr|veth|vmnet|vmware|vbox|virtualbox)`)
 
 // addressesOf returns the IPv4 and then the IPv6 addresses of connected network cards, and then those of VPNs.
 func addressesOf(devices []net.Interface, list func(*net.Interface) ([]net.Addr, error)) []net.IP {

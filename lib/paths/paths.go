@@ -11,10 +11,11 @@ package paths
 import (
 	"path"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // System is a set of rules for paths.
@@ -29,11 +30,11 @@ const (
 
 var (
 	// windowsRoot matches the start of /x, \x, C:x, C:\x, \\server\share and \\.\device.
-	windowsRoot = regexp.MustCompile(`^([/\\]|[a-zA-Z]:)`)
+	windowsRoot = lazyre.New(`^([/\\]|[a-zA-Z]:)`)
 	// unixRoot also matches the absolute paths of Windows, which Compose passes to the engine on every system.
-	unixRoot = regexp.MustCompile(`^(/|\\\\|[a-zA-Z]:[/\\])`)
+	unixRoot = lazyre.New(`^(/|\\\\|[a-zA-Z]:[/\\])`)
 	// notAFile matches names that Windows reads as a device, as a stream of a file, or without their last characters.
-	notAFile = regexp.MustCompile(`(?i)^(con|prn|aux|nul|(com|lpt)[1-9¹²³]|conin\$|conout\$) *(\.|$)|:|[. ]$`)
+	notAFile = lazyre.New(`(?i)^(con|prn|aux|nul|(com|lpt)[1-9¹²³]|conin\$|conout\$) *(\.|$)|:|[. ]$`)
 )
 
 // Rooted reports whether a path names its own starting point, so that it is not relative to any folder.
@@ -94,7 +95,7 @@ func (s System) split(name string) []string {
 	return append([]string{root}, strings.Split(rest, "/")...)
 }
 
-var rootOf = regexp.MustCompile(`^(//?|[a-zA-Z]:/?)?`)
+var rootOf = lazyre.New(`^(//?|[a-zA-Z]:/?)?`)
 
 func (s System) slashes(name string) string {
 	if s == Windows {

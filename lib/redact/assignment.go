@@ -1,8 +1,9 @@
 package redact
 
 import (
-	"regexp"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file recognizes the value of a credential after its name, in connection strings, forms, headers, JSON and YAML.
@@ -15,9 +16,9 @@ var (
 
 	inSingleQuotes = charsetWithout("'\n")
 	inDoubleQuotes = charsetWithout("\"\\\n")
-	cookieList     = regexp.MustCompile(`^[^\s"';=]+=[^\s"';]*(?:; ?[^\s"';=]+=[^\s"';]*)*`)
-	restOfLine     = regexp.MustCompile(`^[^\r\n]*\S`)
-	nextField      = regexp.MustCompile(`[;,][\w ]+=|;\w+$`)
+	cookieList     = lazyre.New(`^[^\s"';=]+=[^\s"';]*(?:; ?[^\s"';=]+=[^\s"';]*)*`)
+	restOfLine     = lazyre.New(`^[^\r\n]*\S`)
+	nextField      = lazyre.New(`[;,][\w ]+=|;\w+$`)
 )
 
 // assignment is a name, which may be in quotes, with =, => or : after it.

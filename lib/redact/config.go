@@ -4,10 +4,11 @@ import (
 	"encoding/json"
 	"html"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file finds the secrets in a file that is not declared a secret, and whose format is unknown. It reads the file
@@ -20,14 +21,14 @@ var (
 	programs = strings.Fields(".c .cjs .cs .go .java .js .kt .lua .mjs .php .pl .py .rb .rs .ts .vcl")
 
 	// configWord matches a comment, the text of an XML element, a string, or a word with the sign that makes it a name.
-	configWord = regexp.MustCompile(`#.*|>[^<>]+</[^<>]*|</[^<>]*|""".+?"""|'''.+?'''|"(?:[^"\\]|\\.)*":?|'[^']*':?|` +
+	configWord = lazyre.New(`#.*|>[^<>]+</[^<>]*|</[^<>]*|""".+?"""|'''.+?'''|"(?:[^"\\]|\\.)*":?|'[^']*':?|` +
 		`<[\w.:-]+|[^\s"'<>=;,()]+(?: *=)?`)
 	// connectors stand between the name of a credential and its value.
 	connectors = strings.Fields("- by value with | |-")
 	// upstream matches the directives with which nginx passes a request on.
-	upstream = regexp.MustCompile(`^(proxy|fastcgi|uwsgi|scgi|grpc|memcached)_pass$`)
+	upstream = lazyre.New(`^(proxy|fastcgi|uwsgi|scgi|grpc|memcached)_pass$`)
 	// reference matches a value that a program replaces with a variable.
-	reference = regexp.MustCompile(`^(\$\w+$|\$[{(]|\{\{|%\(|<%)`)
+	reference = lazyre.New(`^(\$\w+$|\$[{(]|\{\{|%\(|<%)`)
 )
 
 // AddConfig adds the credentials in a configuration file or a program. Unlike with AddFile, the rest of the content

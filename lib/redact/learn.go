@@ -4,21 +4,22 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"net/url"
-	"regexp"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file finds the secrets among the settings of a project.
 
 var (
 	// wholeUserInfo matches in a value that is one URL, whose password may therefore contain any character.
-	wholeUserInfo = regexp.MustCompile(`^[\w+.:-]+://([^\s/:@]*):(\S+)@([\w.-]*)[^@\s]*$`)
+	wholeUserInfo = lazyre.New(`^[\w+.:-]+://([^\s/:@]*):(\S+)@([\w.-]*)[^@\s]*$`)
 	// option matches an option of a command with its value, and shortOption the password of a well-known client.
-	option      = regexp.MustCompile(`(?:^|\s)--?([\w.-]{2,})\s+(?:"([^"]+)"|'([^']+)'|([^\s-]\S*))`)
-	shortOption = regexp.MustCompile(`\b(?:(?:redis|valkey)-cli\b[^|;&]*?\s-a\s+|(?:mysql|mariadb)[^|;&]*?\s-p|` +
+	option      = lazyre.New(`(?:^|\s)--?([\w.-]{2,})\s+(?:"([^"]+)"|'([^']+)'|([^\s-]\S*))`)
+	shortOption = lazyre.New(`\b(?:(?:redis|valkey)-cli\b[^|;&]*?\s-a\s+|(?:mysql|mariadb)[^|;&]*?\s-p|` +
 		`mongo[^|;&]*?\s-p\s+|sqlcmd\b[^|;&]*?\s-P\s+|curl\b[^|;&]*?\s(?:-u|--user)\s+["']?[^\s:]*:)` +
 		`(?:"([^"]+)"|'([^']+)'|([^\s"']+))`)
-	fileLine = regexp.MustCompile(`^(?:export +)?([\w.-]+)(?: *= *|: +)["']?([^=].*?)["']?$`)
+	fileLine = lazyre.New(`^(?:export +)?([\w.-]+)(?: *= *|: +)["']?([^=].*?)["']?$`)
 )
 
 // AddSecret adds a value that is known to be a secret. If it is also ordinary text, such as a number, a short word or a

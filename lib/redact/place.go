@@ -2,11 +2,11 @@ package redact
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/braces"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file recognizes credentials by their place, whatever their value is.
@@ -16,8 +16,8 @@ var (
 	spaces      = charsetOf(" ")
 	bearerChars = charsetOf(lower + upper + digits + "_.~+/-")
 
-	sources = strings.Fields("json html header cookie")          // where a workload captures a value, as in json.token
-	counter = regexp.MustCompile(`(?i)(token|session)=\d{1,5}$`) // such as a fencing token
+	sources = strings.Fields("json html header cookie")  // where a workload captures a value, as in json.token
+	counter = lazyre.New(`(?i)(token|session)=\d{1,5}$`) // such as a fencing token
 )
 
 // credential is a value in the place of a secret.

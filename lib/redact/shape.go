@@ -1,9 +1,10 @@
 package redact
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file judges a value by how it looks.
@@ -19,14 +20,14 @@ var (
 	commonWords = strings.Fields(`default development disable disabled enabled example optional password production
 		required secret testing`)
 
-	plainWord = regexp.MustCompile(`^([A-Z]?[a-z]+|[A-Z]+|\d+)$`)
-	quantity  = regexp.MustCompile(`^(\d{1,5}(\.\d+)?[a-zA-Z]{0,2})$`)
-	filePath  = regexp.MustCompile(`^(\.{0,2}|~)(/[\w.-]+)+/?$`)
+	plainWord = lazyre.New(`^([A-Z]?[a-z]+|[A-Z]+|\d+)$`)
+	quantity  = lazyre.New(`^(\d{1,5}(\.\d+)?[a-zA-Z]{0,2})$`)
+	filePath  = lazyre.New(`^(\.{0,2}|~)(/[\w.-]+)+/?$`)
 	// structured matches values that consist of parts: URLs, addresses, options, lists, JSON and sentences.
-	structured = regexp.MustCompile(`://|^[-/{\[^]|\s|^[\w.-]+:\d+(,|$)|@[\w-]+\.[a-z]{2,}|@(tcp|unix)\(|^[\w.]+=[^=]`)
+	structured = lazyre.New(`://|^[-/{\[^]|\s|^[\w.-]+:\d+(,|$)|@[\w-]+\.[a-z]{2,}|@(tcp|unix)\(|^[\w.]+=[^=]`)
 
-	token = regexp.MustCompile(`[\w+-]{16,}`)
-	uuid  = regexp.MustCompile(`^[[:xdigit:]]{8}(-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}$`)
+	token = lazyre.New(`[\w+-]{16,}`)
+	uuid  = lazyre.New(`^[[:xdigit:]]{8}(-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}$`)
 )
 
 func isWord(value string) bool { return plainWord.MatchString(value) }

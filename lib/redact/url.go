@@ -2,9 +2,10 @@ package redact
 
 import (
 	"net/url"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file recognizes the credentials in front of a host.
@@ -13,13 +14,13 @@ var (
 	authority   = charsetWithout(whitespace + `/"`)
 	schemeChars = charsetOf(lower + upper + digits)
 	// driverPassword matches in the address of Go's MySQL driver, which has no scheme.
-	driverPassword = regexp.MustCompile(`[\w.-]+:([^\s"]+)@(?:tcp[46]?|unix)\(`)
+	driverPassword = lazyre.New(`[\w.-]+:([^\s"]+)@(?:tcp[46]?|unix)\(`)
 
 	webSchemes = strings.Fields("h2 h2c http https ws wss")
 	// fillers are what providers ask for as the password if the user name is the key.
 	fillers = []string{"", "x", "X", "api_token", "x-oauth-basic"}
 	// userName matches words with separators between them, each of which may end with a small number.
-	userName = regexp.MustCompile(`^\pL+\d{0,4}([._@+-]+(\pL+\d{0,4}|\d{1,4}))*$`)
+	userName = lazyre.New(`^\pL+\d{0,4}([._@+-]+(\pL+\d{0,4}|\d{1,4}))*$`)
 )
 
 // IsKey reports whether the user name of a URL is a credential: because it is all that a web server gets, or because

@@ -6,13 +6,13 @@ import (
 	"encoding/csv"
 	"errors"
 	"iter"
-	"regexp"
 	"slices"
 	"strings"
 
 	"golang.org/x/text/transform"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file reads CSV files as people and spreadsheets save them: with any usual separator and line ending, and with
@@ -94,7 +94,7 @@ type CSVRow struct {
 func FilledCells(cell string) bool { return strings.TrimSpace(cell) != "" }
 
 // SummaryRow matches the label of a last row that sums up the others, such as "Total", in several languages.
-var SummaryRow = regexp.MustCompile(`(?i)^(?:(?:grand )?totale?|sum|summe|count|average|mean|anzahl|gesamt|insgesamt|` +
+var SummaryRow = lazyre.New(`(?i)^(?:(?:grand )?totale?|sum|summe|count|average|mean|anzahl|gesamt|insgesamt|` +
 	`totaal|razem|toplam)(?: students)?[ :=\d]*$`)
 
 // Rows yields the rows of a text from DecodeCSV, except for empty ones. It allows quotes inside a cell, as in
@@ -153,7 +153,7 @@ func (d CSVDialect) closed(raw string) bool {
 }
 
 // quoted matches a cell in quotes after a space, or after an equals sign, which keeps a number as text: ="0123".
-var quoted = regexp.MustCompile(`^(?:=|( ) *)"([^"]*)" *$`)
+var quoted = lazyre.New(`^(?:=|( ) *)"([^"]*)" *$`)
 
 // unquoted removes the quotes that encoding/csv leaves around a cell. raw is the text of its row.
 func unquoted(cell, raw string) string {

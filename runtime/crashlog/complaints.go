@@ -1,10 +1,11 @@
 package crashlog
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Complaint is an error or a warning in the log of a program that keeps running.
@@ -28,14 +29,14 @@ type Frame struct {
 
 var (
 	// relayed matches the end of a line in which a host passes on the log of a process.
-	relayed    = regexp.MustCompile(` line=("(?:[^"\\]|\\.)*")$`)
-	place      = regexp.MustCompile(`^\s+File "(.*)", line (\d+)`)
-	exception  = regexp.MustCompile(`^[\w.]+(: .*)?$`)
-	chained    = regexp.MustCompile(`^(During handling of the above|The above exception was the direct cause)`)
-	warning    = regexp.MustCompile(`\bWARN(ING)?\b|(?i:\[warn(ing)?\])| is DOWN\b`)
-	preamble   = regexp.MustCompile(`^(time=\S+ |\[[A-Z]+\] +\(\d+\) : )`)
-	varying    = regexp.MustCompile(`\w*\d\w*`)
-	httpStatus = regexp.MustCompile(`^[45]\d\d$`)
+	relayed    = lazyre.New(` line=("(?:[^"\\]|\\.)*")$`)
+	place      = lazyre.New(`^\s+File "(.*)", line (\d+)`)
+	exception  = lazyre.New(`^[\w.]+(: .*)?$`)
+	chained    = lazyre.New(`^(During handling of the above|The above exception was the direct cause)`)
+	warning    = lazyre.New(`\bWARN(ING)?\b|(?i:\[warn(ing)?\])| is DOWN\b`)
+	preamble   = lazyre.New(`^(time=\S+ |\[[A-Z]+\] +\(\d+\) : )`)
+	varying    = lazyre.New(`\w*\d\w*`)
+	httpStatus = lazyre.New(`^[45]\d\d$`)
 )
 
 // Complaints returns the different complaints in a log, the most frequent one first.

@@ -7,9 +7,10 @@ package crashlog
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // gap stands for lines that are left out between the error and the end of the log.
@@ -20,19 +21,19 @@ const endLines = 2
 
 var (
 	// errorLine matches a line that reports an error, or that begins such a report.
-	errorLine = regexp.MustCompile(`^(panic: |Traceback \(|Caused by: |(file://)?/\S+:\d+$)|panicked at|` +
+	errorLine = lazyre.New(`^(panic: |Traceback \(|Caused by: |(file://)?/\S+:\d+$)|panicked at|` +
 		`\w*(Error|Exception)\b|\b(ERROR|FATAL|PANIC|CRITICAL|ALERT)\b|` +
 		`(?i:\[(error|emerg|crit|alert)\]|\b(error|fatal):|level"?[=:] ?"?(error|fatal|panic))`)
 
 	// pythonFrame matches the first line of a frame. The lines of its source follow, with more indentation.
-	pythonFrame = regexp.MustCompile(`^\s+File ".*", line \d+`)
+	pythonFrame = lazyre.New(`^\s+File ".*", line \d+`)
 	// callFrame matches a frame of Java, Node.js, .NET or Ruby.
-	callFrame = regexp.MustCompile(`^\s+(at \S|from \S+:\d+|\.\.\. \d+ (more|common frames omitted))`)
+	callFrame = lazyre.New(`^\s+(at \S|from \S+:\d+|\.\.\. \d+ (more|common frames omitted))`)
 	// runtimeFrame matches a frame that is not the program's own.
-	runtimeFrame = regexp.MustCompile(`[( ]node:|at java\.base/`)
-	goroutine    = regexp.MustCompile(`^(goroutine \d+ .*\]|runtime stack):$`)
+	runtimeFrame = lazyre.New(`[( ]node:|at java\.base/`)
+	goroutine    = lazyre.New(`^(goroutine \d+ .*\]|runtime stack):$`)
 	// goFrame matches either line of a frame of Go: the call, or its place.
-	goFrame = regexp.MustCompile(`^(\s+\S.*:\d+( .*)?|\S+\(.*\)|created by .*|\.\.\..* elided\.\.\.)$`)
+	goFrame = lazyre.New(`^(\s+\S.*:\d+( .*)?|\S+\(.*\)|created by .*|\.\.\..* elided\.\.\.)$`)
 )
 
 // Excerpt returns at most limit lines of a log: all of them if they fit, otherwise the last error with the nearest

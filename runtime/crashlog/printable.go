@@ -1,10 +1,10 @@
 package crashlog
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/redact"
 )
 
@@ -14,9 +14,9 @@ import (
 const MaxLineLength = 200
 
 var (
-	colours = regexp.MustCompile(`\x1b\[[0-9;]*m`)
+	colours = lazyre.New(`\x1b\[[0-9;]*m`)
 	// parameter matches a value in a query, which may be personal data whatever its name is.
-	parameter = regexp.MustCompile(`([?&][\w.-]+=)[^\s&"']+`)
+	parameter = lazyre.New(`([?&][\w.-]+=)[^\s&"']+`)
 )
 
 // PrintableLine returns the beginning of a line, without credentials and control characters.

@@ -6,10 +6,10 @@ package diagnosis
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Cause is a known reason for a failure. Use errors.Is to find one in an error.
@@ -60,12 +60,12 @@ func Prefer(err error) error {
 
 // The words of engines, registries and apt.
 var (
-	noSpace = regexp.MustCompile(`(?i)no space left on device|don't have enough free space|disk quota exceeded`)
-	limited = regexp.MustCompile(`(?i)toomanyrequests|pull rate limit|429 Too Many Requests`)
-	expired = regexp.MustCompile(`(?i)token (is|has) expired|incorrect username or password`)
-	refused = regexp.MustCompile(`(?i)unauthorized|authentication required|failed to fetch oauth token|denied: denied`)
-	private = regexp.MustCompile(`access denied|denied:|failed to authorize|no basic auth credentials`)
-	noReply = regexp.MustCompile(`Could not (resolve|connect)|Temporary failure resolving|Connection failed|` +
+	noSpace = lazyre.New(`(?i)no space left on device|don't have enough free space|disk quota exceeded`)
+	limited = lazyre.New(`(?i)toomanyrequests|pull rate limit|429 Too Many Requests`)
+	expired = lazyre.New(`(?i)token (is|has) expired|incorrect username or password`)
+	refused = lazyre.New(`(?i)unauthorized|authentication required|failed to fetch oauth token|denied: denied`)
+	private = lazyre.New(`access denied|denied:|failed to authorize|no basic auth credentials`)
+	noReply = lazyre.New(`Could not (resolve|connect)|Temporary failure resolving|Connection failed|` +
 		`Unable to connect|Cannot initiate the connection|Failed to fetch|NOSPLIT`)
 )
 
@@ -73,7 +73,7 @@ var (
 func LacksSpace(err error) bool { return noSpace.MatchString(err.Error()) }
 
 // noMountSource matches the errors of Docker, Podman and Docker Desktop for a path that they cannot mount.
-var noMountSource = regexp.MustCompile(`bind source path does not exist|statfs .*: no such file or directory|` +
+var noMountSource = lazyre.New(`bind source path does not exist|statfs .*: no such file or directory|` +
 	`(?i:mounts denied)|is not shared from the host`)
 
 // LacksMountSource reports whether an error is about a bind mount whose source the engine's machine does not have.

@@ -5,13 +5,14 @@ import (
 	"fmt"
 	"math/bits"
 	"net/netip"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // noRange matches the errors of Docker before version 27, of later versions, and of Podman.
-var noRange = regexp.MustCompile(`non-overlapping IPv4 address pool|fully subnetted|could not find free subnet`)
+var noRange = lazyre.New(`non-overlapping IPv4 address pool|fully subnetted|could not find free subnet`)
 
 // pools are the ranges from which Docker takes the addresses of about 30 networks by default.
 var pools = []netip.Prefix{netip.MustParsePrefix("172.16.0.0/12"), netip.MustParsePrefix("192.168.0.0/16")}

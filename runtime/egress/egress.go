@@ -7,11 +7,12 @@ import (
 	"maps"
 	"net"
 	"net/netip"
-	"regexp"
 	"slices"
 	"strconv"
 
 	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // All stands in a list of allowed hosts for everything. The copy is then not closed.
@@ -27,7 +28,7 @@ type Host struct {
 	Port   uint16       `json:"port,omitempty"` // 0 means all ports
 }
 
-var hostName = regexp.MustCompile(`^(?i)([a-z0-9_-]+\.)*[a-z0-9_-]*[a-z][a-z0-9_-]*\.?$`)
+var hostName = lazyre.New(`^(?i)([a-z0-9_-]+\.)*[a-z0-9_-]*[a-z][a-z0-9_-]*\.?$`)
 
 // ParseHost parses a name, an address or a subnet, with an optional port.
 func ParseHost(text string) (Host, error) {

@@ -141,9 +141,9 @@ func parseProcesses(text string) processes {
 			session = id
 		} else if written, ok := strings.CutPrefix(line, "write_bytes: "); ok && ours {
 			all.written += number(written)
-		} else if end := strings.LastIndexByte(line, ')'); end >= 0 { // the name of the program is in parentheses
+		} else if _, rest, found := strings.CutLast(line, ")"); found { // the name of the program is in parentheses
 			const sessionField, user, system, resident = 3, 11, 12, 21
-			fields := strings.Fields(line[end+1:])
+			fields := strings.Fields(rest)
 			if ours = len(fields) > resident && fields[sessionField] == session; ours {
 				all.ticks += number(fields[user]) + number(fields[system])
 				all.memory += number(fields[resident]) * pageSize

@@ -4,11 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -17,7 +17,7 @@ type networked interface {
 	OnNetwork(ctx context.Context, project, network string) (engine.Network, []engine.Container, error)
 }
 
-var notInProjectNames = regexp.MustCompile(`[^a-z0-9_-]`)
+var notInProjectNames = lazyre.New(`[^a-z0-9_-]`)
 
 // OnNetwork returns the project that the containers on a network become if ddsctl attaches to them, and its state. network
 // is a name or an ID. OnNetwork changes nothing: pass both names to Attach.

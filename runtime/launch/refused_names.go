@@ -6,13 +6,14 @@ import (
 	"context"
 	"net"
 	"net/netip"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 const (
@@ -36,15 +37,9 @@ const domainName = `((?:[a-z0-9-]+\.)+[a-z][a-z0-9-]*)`
 
 // Only a word that is certainly a host is looked up, because any other one could be a secret.
 var (
-	hostOfURL = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`(?i)://(?:[^\s"']*@)?` + domainName + `(?::\d+)?(?:[/?#,;\s"']|$)`)
-	})
-	hostVariable = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`(?i)(?:^|[_.])(?:host|hostname|server|broker|addr|address|endpoint|relay)s?$`)
-	})
-	hostInList = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`(?i)^` + domainName + `(?::\d+)?$`)
-	})
+	hostOfURL    = lazyre.New(`(?i)://(?:[^\s"']*@)?` + domainName + `(?::\d+)?(?:[/?#,;\s"']|$)`)
+	hostVariable = lazyre.New(`(?i)(?:^|[_.])(?:host|hostname|server|broker|addr|address|endpoint|relay)s?$`)
+	hostInList   = lazyre.New(`(?i)^` + domainName + `(?::\d+)?$`)
 )
 
 // configuredHosts returns the sorted domain names in the variables and the command of a service.
@@ -55,18 +50,18 @@ func configuredHosts(service types.ServiceConfig) (hosts []string) {
 			continue
 		}
 		texts = append(texts, *value)
-		if !hostVariable().MatchString(name) {
+		if !hostVariable.MatchString(name) {
 			continue
 		}
 		for word := range strings.SplitSeq(*value, ",") {
-			if match := hostInList().FindStringSubmatch(strings.TrimSpace(word)); match != nil {
+			if match := hostInList.FindStringSubmatch(strings.TrimSpace(word)); match != nil {
 				hosts = append(hosts, strings.ToLower(match[1]))
 			}
 		}
 	}
 
 	for _, text := range texts {
-		for _, match := range hostOfURL().FindAllStringSubmatch(text, -1) {
+		for _, match := range hostOfURL.FindAllStringSubmatch(text, -1) {
 			hosts = append(hosts, strings.ToLower(match[1]))
 		}
 	}

@@ -7,13 +7,13 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 
 	"github.com/adrg/xdg"
 
 	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Variable is the environment variable that sets the user's owner name in clusters.
@@ -27,8 +27,8 @@ const (
 )
 
 var (
-	validName  = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
-	notInLogin = regexp.MustCompile(`[^a-z0-9]`)
+	validName  = lazyre.New(`^[a-z0-9]+(-[a-z0-9]+)*$`)
+	notInLogin = lazyre.New(`[^a-z0-9]`)
 )
 
 // InCluster returns the name under which the user owns labs in Kubernetes clusters, such as ada-k7f2m4qx.

@@ -3,6 +3,8 @@ package reqkind
 import (
 	"regexp"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file matches the operations of requests, such as "POST /orders/{id}" or "GET", with patterns.
@@ -12,8 +14,8 @@ type Pattern struct{ expression *regexp.Regexp }
 
 // The special parts of a pattern that regexp.QuoteMeta has quoted.
 var (
-	placeholders  = regexp.MustCompile(`\\\*|\\\{[^/]*?\\\}|/\\\.\\\.\\\.$`)
-	globWildcards = regexp.MustCompile(`\\\?|\\\[[^/]*?\\\]|` + placeholders.String())
+	placeholders  = lazyre.New(`\\\*|\\\{[^/]*?\\\}|/\\\.\\\.\\\.$`)
+	globWildcards = lazyre.New(`\\\?|\\\[[^/]*?\\\]|` + placeholders.String())
 )
 
 // CompilePattern returns the pattern for a text. An operation as `ddsctl tap` prints it matches itself. In addition, *
@@ -25,7 +27,7 @@ func CompilePattern(pattern string) *Pattern { return compile(pattern, placehold
 // and [1-3] one of a range.
 func CompileGlob(pattern string) *Pattern { return compile(pattern, globWildcards) }
 
-func compile(pattern string, wildcards *regexp.Regexp) *Pattern {
+func compile(pattern string, wildcards *lazyre.Regexp) *Pattern {
 	pattern = strings.ToValidUTF8(pattern, "?")
 	if strings.HasPrefix(pattern, "/") {
 		pattern = "* " + pattern

@@ -3,13 +3,13 @@ package sandbox
 import (
 	"maps"
 	"net/netip"
-	"regexp"
 	"strconv"
 	"strings"
-	"sync"
 	"unicode/utf8"
 
 	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Moved has the subnets of a sandbox's copies that differ from those of their originals, by the latter.
@@ -24,16 +24,14 @@ func (s Sandbox) Moved() Moved {
 
 // addressPattern matches more than IP addresses, so that a longer number is never taken for one. A prefix length may
 // follow.
-var addressPattern = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(?:\d+(?:\.\d+){3,}|\b[[:xdigit:]]{4}(?::[[:xdigit:]]*){2,})(?:/\d{1,3}\b)?`)
-})
+var addressPattern = lazyre.New(`(?:\d+(?:\.\d+){3,}|\b[[:xdigit:]]{4}(?::[[:xdigit:]]*){2,})(?:/\d{1,3}\b)?`)
 
 // In returns a text with the copy's addresses in place of the original ones. It returns binary data unchanged.
 func (m Moved) In(text string) string {
 	if len(m) == 0 || !utf8.ValidString(text) || strings.ContainsRune(text, 0) {
 		return text
 	}
-	return addressPattern().ReplaceAllStringFunc(text, m.address)
+	return addressPattern.ReplaceAllStringFunc(text, m.address)
 }
 
 // address moves an address, or a range that lies within a moved subnet.

@@ -9,10 +9,11 @@ import (
 	"math/rand/v2"
 	"net"
 	"os"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // A copy's ports lie above those of the catalogue, and below those that systems give to outgoing connections. A port
@@ -95,9 +96,9 @@ func (s Sandbox) port(ctx context.Context, published string) (string, error) {
 const thisMachine = `(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])`
 
 var (
-	withPort    = regexp.MustCompile(thisMachine + `:\d+`)
-	withoutPort = regexp.MustCompile(`\b(https?)(://` + thisMachine + `)([/?]|$)`)
-	portFlag    = regexp.MustCompile(`^(-[pP]|--port=?)(\d*)$`)
+	withPort    = lazyre.New(thisMachine + `:\d+`)
+	withoutPort = lazyre.New(`\b(https?)(://` + thisMachine + `)([/?]|$)`)
+	portFlag    = lazyre.New(`^(-[pP]|--port=?)(\d*)$`)
 
 	defaultPorts = map[string]string{"http": "80", "https": "443"}
 )

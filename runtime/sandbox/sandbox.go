@@ -11,12 +11,12 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 
 	"github.com/adrg/xdg"
 
 	"github.com/ddsctl/ddsctl/lib/filetree"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Sandbox is the path of a temporary folder. All processes that know the path make the same copy of a project. The
@@ -44,7 +44,7 @@ func New(parent string) (Sandbox, error) {
 }
 
 // validName matches the names of the folders that New creates.
-var validName = regexp.MustCompile(`^` + folderPrefix + `-tmp-[a-z2-7]{6}$`)
+var validName = lazyre.New(`^` + folderPrefix + `-tmp-[a-z2-7]{6}$`)
 
 // IsValid reports whether the folder has the name of a sandbox. No other folder may be removed as one.
 func (s Sandbox) IsValid() bool { return validName.MatchString(filepath.Base(string(s))) }

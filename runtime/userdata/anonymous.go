@@ -2,12 +2,12 @@ package userdata
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -21,7 +21,7 @@ const (
 	renewExtension = "x-ddsctl-renew-anonymous-volumes"
 )
 
-var generatedName = regexp.MustCompile(`^[0-9a-f]{64}$`)
+var generatedName = lazyre.New(`^[0-9a-f]{64}$`)
 
 // RecordAnonymous records in the labels of a new container which anonymous volumes it takes over from its predecessor.
 // more means that the engine may create further ones for its data.

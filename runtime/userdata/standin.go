@@ -3,9 +3,9 @@ package userdata
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"strconv"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -21,8 +21,8 @@ type StandIn struct {
 }
 
 var (
-	standInKey      = regexp.MustCompile(`^(.+?)-(\d+)_(.*)_([0-9a-f]{6})(?:-(\d+))?$`)
-	notInVolumeName = regexp.MustCompile(`[^a-zA-Z0-9_.-]+`)
+	standInKey      = lazyre.New(`^(.+?)-(\d+)_(.*)_([0-9a-f]{6})(?:-(\d+))?$`)
+	notInVolumeName = lazyre.New(`[^a-zA-Z0-9_.-]+`)
 )
 
 // BaseOf returns the last element of a mount's path, as part of a volume's name.

@@ -3,12 +3,12 @@ package exercise
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
@@ -58,7 +58,7 @@ func countsNothing(task format.Check, s Sample) bool {
 	return r.Value != nil && *r.Value == 0
 }
 
-var urlHost = regexp.MustCompile(`\bhttps?://([\w.-]+)`)
+var urlHost = lazyre.New(`\bhttps?://([\w.-]+)`)
 
 // subjectsOf returns the nodes or services that a check asks: those in its labels or its URLs, or else its own node.
 func subjectsOf(task format.Check) (names []string) {

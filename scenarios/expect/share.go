@@ -2,10 +2,10 @@ package expect
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 	"time"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -113,7 +113,7 @@ func missedReads(s telemetry.Snapshot, labels map[string]string) (part, whole fl
 	return part, whole
 }
 
-var statusPattern = regexp.MustCompile(`^[1-5](xx|[0-9][0-9])$`)
+var statusPattern = lazyre.New(`^[1-5](xx|[0-9][0-9])$`)
 
 func checkStatus(labels map[string]string) error {
 	if !statusPattern.MatchString(labels["code"]) {

@@ -2,12 +2,12 @@ package experiment
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"github.com/ddsctl/ddsctl/labs/code/trylist"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // replacement is one thing that an edit changes, such as the value of a limit.
@@ -38,7 +38,7 @@ type word struct {
 	listed bool
 }
 
-var wordPattern = regexp.MustCompile(`(,[\s"']*)?([^\s,;="'()\[\]{}]+)`)
+var wordPattern = lazyre.New(`(,[\s"']*)?([^\s,;="'()\[\]{}]+)`)
 
 // wordsOf returns the words of a line without its punctuation and its comment.
 func wordsOf(line trylist.Line) (words []word) {

@@ -2,15 +2,15 @@ package experiment
 
 import (
 	"math"
-	"regexp"
 	"strconv"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
 // declaredTotal matches the end of a name such as "lost updates, out of 300".
-var declaredTotal = regexp.MustCompile(`, (?:out )?of (\d+)$`)
+var declaredTotal = lazyre.New(`, (?:out )?of (\d+)$`)
 
 // Name returns the name of a figure without its total, which the rows show.
 func Name(figure string) string { return declaredTotal.ReplaceAllString(figure, "") }

@@ -9,6 +9,7 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/crashlog"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
@@ -22,10 +23,10 @@ const (
 
 var (
 	// variable matches what differs between lines of the same kind: times, addresses, IDs.
-	variable = regexp.MustCompile(`[0-9a-fA-F-]*[0-9][0-9a-fA-F-]*`)
+	variable = lazyre.New(`[0-9a-fA-F-]*[0-9][0-9a-fA-F-]*`)
 	// exception matches the line of a stack trace that names the error, and trouble any line that reports one.
-	exception = regexp.MustCompile(`\w(Error|Exception)\b.*:|^panic:`)
-	trouble   = regexp.MustCompile(`(?i)error|fatal|fail|refused|timed? ?out|cannot|could not|unable|closed|reset`)
+	exception = lazyre.New(`\w(Error|Exception)\b.*:|^panic:`)
+	trouble   = lazyre.New(`(?i)error|fatal|fail|refused|timed? ?out|cannot|could not|unable|closed|reset`)
 )
 
 // lineWriter keeps the beginning of each line. The engine may write both streams at the same time, so each has its own.

@@ -3,7 +3,6 @@ package explore
 import (
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -12,13 +11,14 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/workload"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/scenarios/script"
 )
 
 // This file writes the parts of the scenario files that repeat what an exploration has found.
 
-var separators = regexp.MustCompile(`[^a-z0-9]+`)
+var separators = lazyre.New(`[^a-z0-9]+`)
 
 // ScenarioName returns words as the name of a file.
 func ScenarioName(words string) string {
@@ -106,7 +106,7 @@ func ScenarioStep(s script.Step) string {
 }
 
 // jsonToken matches a key with its colon, another string, or a comma.
-var jsonToken = regexp.MustCompile(`"(?:[^"\\]|\\.)*":?|,`)
+var jsonToken = lazyre.New(`"(?:[^"\\]|\\.)*":?|,`)
 
 // ScenarioList returns words as a YAML list in one line.
 func ScenarioList(words []string) string {

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 )
 
@@ -86,17 +86,17 @@ var (
 	applyCopy = words("\\b(?:([Aa])pply (it|(?:the|your) (?:changes?|copy))|" +
 		"([Ss]tart|[Rr]un) (?:the|your) copy(?: again| in the lab's place)?)" +
 		"(?:(?::| with) `ddsctl lab (?:apply|up) [^`]*`| \\(`ddsctl lab (?:apply|up) [^`]*`\\))")
-	openItem      = regexp.MustCompile(`(?m)^(\d+\. (?:Open your copy of the lab|Save [a-z ]+))$`)
-	editSteps     = regexp.MustCompile(`(?m)^1\. Open your copy of the lab\.\n2\. (.+)\n3\. Save [a-z ]+\.(\n\n|\z)`)
+	openItem      = lazyre.New(`(?m)^(\d+\. (?:Open your copy of the lab|Save [a-z ]+))$`)
+	editSteps     = lazyre.New(`(?m)^1\. Open your copy of the lab\.\n2\. (.+)\n3\. Save [a-z ]+\.(\n\n|\z)`)
 	openSentence  = words(`(^|\n\n|[^\d\s]\. )Open your copy of the lab(?:\.|, and) (\w)`)
 	saveSentence  = words(`([^\d\s]\.) (?:Then s|S)ave (?:it|(?:the|your) changes?)\.`)
-	suggestedCopy = regexp.MustCompile("(?:\\./)?\\bmy-[a-z0-9-]+([/`])")
+	suggestedCopy = lazyre.New("(?:\\./)?\\bmy-[a-z0-9-]+([/`])")
 	initCommand   = words("`ddsctl lab init \\S+ \\./(my-[a-z0-9-]+)`")
 )
 
-// words compiles a pattern whose spaces also match the end of a line.
-func words(pattern string) *regexp.Regexp {
-	return regexp.MustCompile(strings.ReplaceAll(pattern, " ", `\s+`))
+// words returns a pattern whose spaces also match the end of a line.
+func words(pattern string) *lazyre.Regexp {
+	return lazyre.New(strings.ReplaceAll(pattern, " ", `\s+`))
 }
 
 // inCase returns a phrase with a capital letter if the word that it replaces has one.

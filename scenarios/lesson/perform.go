@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/timing"
 )
 
@@ -39,7 +39,7 @@ type Stage interface {
 }
 
 // timeBound matches what makes a command take long, or depend on the time since the previous one.
-var timeBound = regexp.MustCompile(`\bsleep (\d+(?:\.\d+)?)\b|--for[ =]|ddsctl scenario run `)
+var timeBound = lazyre.New(`\bsleep (\d+(?:\.\d+)?)\b|--for[ =]|ddsctl scenario run `)
 
 // Pauses returns the time that the commands of a step spend in sleep, each counted once.
 func (s Step) Pauses() time.Duration {

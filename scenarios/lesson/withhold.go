@@ -1,10 +1,10 @@
 package lesson
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/code/guidetext"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // WithoutAnswers returns a guide without the parts that answer its questions: what its commands print, what to watch,
@@ -24,7 +24,7 @@ func WithoutAnswers(guide, note string) string {
 }
 
 // numbered matches an item of a numbered list, with its indented lines.
-var numbered = regexp.MustCompile(`(?m)^\d+\. .*(\n +\S.*)*`)
+var numbered = lazyre.New(`(?m)^\d+\. .*(\n +\S.*)*`)
 
 // Predictions returns the numbered questions of a guide's section Predict, or "" if there are none.
 func Predictions(guide string) string {

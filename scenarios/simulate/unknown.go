@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/figure"
 	"github.com/ddsctl/ddsctl/scenarios/record"
@@ -99,7 +99,7 @@ func (g gap) withhold(r *record.Record) {
 }
 
 // aboutLeaders matches an expectation about the metric leaders, with or without a function around it.
-var aboutLeaders = regexp.MustCompile(`^\s*(\w+\s*\(\s*)?leaders\b`)
+var aboutLeaders = lazyre.New(`^\s*(\w+\s*\(\s*)?leaders\b`)
 
 // withholdLeaders makes the number of leaders unknown. It would always be 0, because simulated nodes elect nobody.
 func withholdLeaders(r *record.Record) {

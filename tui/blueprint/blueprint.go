@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"image"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -22,6 +21,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/draw/matrix"
 	"github.com/ddsctl/ddsctl/lib/draw/svg"
 	"github.com/ddsctl/ddsctl/lib/draw/vector"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Sizes in pixels of a cell in the layout's grid, and of its contents.
@@ -135,7 +135,7 @@ func parts(g export.Graph) (nodes []layout.Node, edges []layout.Edge, links [][]
 }
 
 // numbered matches the end of the names of similar services: redis-1, redis-2.
-var numbered = regexp.MustCompile(`-[0-9]+$`)
+var numbered = lazyre.New(`-[0-9]+$`)
 
 type drawing struct {
 	out   *svg.Document

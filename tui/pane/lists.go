@@ -1,11 +1,11 @@
 package pane
 
 import (
-	"regexp"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -113,7 +113,7 @@ func Logs(r cell.Region, lines []LogLine, scroll *Scroll) {
 }
 
 // clockTime matches a date and time at the beginning of a log line. The list only shows hours, minutes and seconds.
-var clockTime = regexp.MustCompile(`^\[?(?:time=)?"?\d{4}[-/]\d\d[-/]\d\d[T ](\d\d:\d\d:\d\d)(?:[.,]\d+)?(?: ?(?:Z|[+-]\d\d:?\d\d))?"?\]?`)
+var clockTime = lazyre.New(`^\[?(?:time=)?"?\d{4}[-/]\d\d[-/]\d\d[T ](\d\d:\d\d:\d\d)(?:[.,]\d+)?(?: ?(?:Z|[+-]\d\d:?\d\d))?"?\]?`)
 
 // logText writes a log line from the column to which the list is scrolled, and highlights the marked text.
 func logText(r cell.Region, text string, scroll *Scroll, chosen bool) {
@@ -145,8 +145,8 @@ func logText(r cell.Region, text string, scroll *Scroll, chosen bool) {
 
 // Words that make a line an error or a warning. A number of errors, such as errors=0, is neither.
 var (
-	badWords  = regexp.MustCompile(`(?i)\b(error|fatal|panic)\b`)
-	warnWords = regexp.MustCompile(`(?i)\bwarn(ing)?\b`)
+	badWords  = lazyre.New(`(?i)\b(error|fatal|panic)\b`)
+	warnWords = lazyre.New(`(?i)\bwarn(ing)?\b`)
 )
 
 func severity(text string) cell.Ink {

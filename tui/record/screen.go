@@ -5,8 +5,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"regexp"
 	"time"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Screen is a recording of the screen, read from an asciicast.
@@ -63,7 +64,7 @@ func (s *Screen) each(yield func(screenEvent) bool) {
 
 // questions matches the escape sequences that make a terminal send input: queries of its colours, modes and version,
 // and the reporting of the mouse, the focus, pasted text and special keys.
-var questions = regexp.MustCompile(`\x1b\[\??[0-9;]*\$p` + // modes
+var questions = lazyre.New(`\x1b\[\??[0-9;]*\$p` + // modes
 	`|\x1b\][0-9;]*;\?(\x07|\x1b\\)` + // colours
 	`|\x1b\[[>=?]?[0-9;]*c|\x1b\[>[0-9;]*q|\x1b\[\??[56]n|\x1b\[1[0-9]t` + // type, version, cursor, size
 	`|\x1bP\+q[0-9a-fA-F;]*\x1b\\` + // capabilities

@@ -2,10 +2,10 @@ package topology
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/judge/symptom"
 )
@@ -63,7 +63,7 @@ func (m *Memory) seeTopics(s telemetry.Snapshot) (changed bool) {
 }
 
 // topicID matches the ID of a Kafka topic, which is used until a broker has reported the topic's name.
-var topicID = regexp.MustCompile(`^[\w-]{22}$`)
+var topicID = lazyre.New(`^[\w-]{22}$`)
 
 // dropTopicIDs forgets the topics that have been replaced by their names, and reports whether there were any.
 func (m *Memory) dropTopicIDs() (dropped bool) {

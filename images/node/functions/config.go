@@ -4,12 +4,13 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/goccy/go-yaml"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Config is the content of functions.yaml, which lists the functions.
@@ -53,8 +54,8 @@ type Retry struct {
 }
 
 var (
-	names  = regexp.MustCompile(`^[a-z][a-z0-9_-]{0,40}$`)
-	routes = regexp.MustCompile(`^(/[A-Za-z0-9._~-]+)+$`)
+	names  = lazyre.New(`^[a-z][a-z0-9_-]{0,40}$`)
+	routes = lazyre.New(`^(/[A-Za-z0-9._~-]+)+$`)
 )
 
 // ParseConfig parses functions.yaml. An unknown key is an error that includes its line number.

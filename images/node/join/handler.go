@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,12 +18,13 @@ import (
 	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 	"github.com/ddsctl/ddsctl/images/node/join/barrier"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/api"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // maxParts limits the number of parts of a join.
 const maxParts = 1000
 
-var names = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$`)
+var names = lazyre.New(`^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$`)
 
 // Handler returns the barrier's API.
 func (s *Server) Handler() http.Handler {

@@ -15,12 +15,12 @@ import (
 	"net"
 	"net/http"
 	"os"
-	"regexp"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/ddsctl/ddsctl/images/node/serving"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Options configures a Service.
@@ -118,7 +118,7 @@ func (s *Service) write(lines []string) error {
 	return nil
 }
 
-var levelWord = regexp.MustCompile(`^[A-Z]{1,10}$`)
+var levelWord = lazyre.New(`^[A-Z]{1,10}$`)
 
 // maxText limits the length of a client's own log line, in bytes.
 const maxText = 1000

@@ -10,11 +10,12 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"net/url"
-	"regexp"
 	"strconv"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Tracing configures the service's spans. A span describes what it did for one request.
@@ -43,7 +44,7 @@ func (t Tracing) check() error {
 // caller's span, and whether the request is traced.
 const parentHeader = "Traceparent"
 
-var parentFormat = regexp.MustCompile(`^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$`)
+var parentFormat = lazyre.New(`^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$`)
 
 // span is one request in one service. The JSON is OTLP's.
 type span struct {

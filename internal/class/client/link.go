@@ -3,10 +3,10 @@ package client
 import (
 	"errors"
 	"net/url"
-	"regexp"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Link is a link to a class: the server's address, and the data after the #.
@@ -53,8 +53,8 @@ func (l Link) String(path string) string {
 }
 
 var (
-	tokenPattern    = regexp.MustCompile(`^[A-Za-z0-9_-]{43}$`)
-	personalPattern = regexp.MustCompile(`^[0-9a-f]{16}\.[A-Za-z0-9_-]{22}$`)
+	tokenPattern    = lazyre.New(`^[A-Za-z0-9_-]{43}$`)
+	personalPattern = lazyre.New(`^[0-9a-f]{16}\.[A-Za-z0-9_-]{22}$`)
 )
 
 // Whole returns an error if the end of the link is missing.

@@ -2,12 +2,12 @@ package intake
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/classfile"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // system is a course system. It is "" for a file that has come in another way.
@@ -36,15 +36,15 @@ var (
 	// Moodle writes "FULL NAME_NUMBER_assignsubmission_file" as a folder or before the file's name, and replaces each _
 	// in the name by a space. The number belongs to the assignment, and is in no roster. The default group has none.
 	// See mod/assign/classes/downloader.php.
-	moodleName = regexp.MustCompile(`^([^_]+)(?:_(\d+))?_assignsubmission_`)
+	moodleName = lazyre.New(`^([^_]+)(?:_(\d+))?_assignsubmission_`)
 	// Canvas writes "familygiven_LATE_USER_ATTACHMENT_" in lower case before the file's name, with LATE only if it is,
 	// or "LATE_anon_CODE_ATTACHMENT_" for anonymous grading. See lib/content_zipper.rb.
-	canvasName      = regexp.MustCompile(`^([^_\p{Lu}]*)(_(?i:late))?_(\d+)_\d+_`)
-	canvasAnonymous = regexp.MustCompile(`^(LATE_)?anon_([[:alnum:]]+)_\d+_`)
+	canvasName      = lazyre.New(`^([^_\p{Lu}]*)(_(?i:late))?_(\d+)_\d+_`)
+	canvasAnonymous = lazyre.New(`^(LATE_)?anon_([[:alnum:]]+)_\d+_`)
 	// datedName is a name with a date where Canvas has its two numbers, as in work_2026_12_31.ddsctl.
-	datedName = regexp.MustCompile(`^[^_]*_(20\d\d_\d\d?_\d\d?|\d\d?_\d\d?_(20)?\d\d)(\D|$)`)
+	datedName = lazyre.New(`^[^_]*_(20\d\d_\d\d?_\d\d?|\d\d?_\d\d?_(20)?\d\d)(\D|$)`)
 	// Blackboard writes "ASSIGNMENT_LOGIN_attempt_TIME" before the file's name.
-	blackboardName = regexp.MustCompile(`^(.+?_.+?)_attempt_(\d{4}(?:-\d\d){5})`)
+	blackboardName = lazyre.New(`^(.+?_.+?)_attempt_(\d{4}(?:-\d\d){5})`)
 )
 
 const (

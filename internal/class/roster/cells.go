@@ -1,7 +1,6 @@
 package roster
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -9,6 +8,7 @@ import (
 	"golang.org/x/text/width"
 
 	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
@@ -28,7 +28,7 @@ func (r row) at(column int) string {
 
 // spreadsheetError matches what a spreadsheet writes for a formula that has failed. Each language has its own words, so
 // it matches their form, as in #REF!, #NV, #¿NOMBRE? and #ДЕЛ/0!. LibreOffice also has errors such as Err:502.
-var spreadsheetError = regexp.MustCompile(`^#[¡¿]?[\p{Lu}\p{Lo}](?:[\p{Lu}\p{Lo}\p{Lm}\pM_./ !?！？]|/0)+$` +
+var spreadsheetError = lazyre.New(`^#[¡¿]?[\p{Lu}\p{Lo}](?:[\p{Lu}\p{Lo}\p{Lm}\pM_./ !?！？]|/0)+$` +
 	`|^(?:Err\pL*|Fehler|Fout|Fei?l|Fejl|Virhe|Hiba|Hata|Chyba|Błąd|Ошибка|エラー|错误) ?: ?5\d\d$`)
 
 // value is like at, but returns "" for the error of a spreadsheet.
@@ -90,7 +90,7 @@ func hasWord(text string) bool {
 }
 
 // marker matches the number or bullet of an item in a list of names.
-var marker = regexp.MustCompile(`^(?:\d+[.):]?|[-*•]) `)
+var marker = lazyre.New(`^(?:\d+[.):]?|[-*•]) `)
 
 // student returns the values of a row.
 func (l *layout) student(r row) class.Listed {

@@ -1,12 +1,13 @@
 package roster
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // role is what a column contains.
@@ -207,7 +208,7 @@ func pointsPossible(below []row) row {
 }
 
 // ofPoints matches the end of a lab's heading in the export for Moodle.
-var ofPoints = regexp.MustCompile(`\(of \d+\)$`)
+var ofPoints = lazyre.New(`\(of \d+\)$`)
 
 // hideMarks removes the headings of the columns with marks in a gradebook: a lab can have any name, also "email".
 func (l *layout) hideMarks(texts []string) {

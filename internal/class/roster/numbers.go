@@ -2,10 +2,11 @@ package roster
 
 import (
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // styles are the formats of a workbook's cells.
@@ -41,7 +42,7 @@ func (s styles) format(style int) string {
 }
 
 // formatPart matches a digit or a fixed text in a number format.
-var formatPart = regexp.MustCompile(`[0#]|"[^"]*"|\\.|[- ]`)
+var formatPart = lazyre.New(`[0#]|"[^"]*"|\\.|[- ]`)
 
 // shown returns a whole number of a workbook with all its digits, and with the zeros and texts of a format such as
 // 0000000 or "S"00\-000. A number that has lost digits is returned with an exponent.
@@ -77,7 +78,7 @@ func shown(value, format string) string {
 
 // What spreadsheets and other programs do to a student's number.
 var (
-	cutNumber = regexp.MustCompile(`^\d(?:[.,]\d+[eE]\+?|[eE]\+)\d+$`)
-	decimal   = regexp.MustCompile(`^(\d+)[.,]00?$`)
-	grouped   = regexp.MustCompile(`^\d{1,3}(?:[.,' ]\d{3})+(?:[.,]00)?$`)
+	cutNumber = lazyre.New(`^\d(?:[.,]\d+[eE]\+?|[eE]\+)\d+$`)
+	decimal   = lazyre.New(`^(\d+)[.,]00?$`)
+	grouped   = lazyre.New(`^\d{1,3}(?:[.,' ]\d{3})+(?:[.,]00)?$`)
 )

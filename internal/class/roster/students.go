@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"github.com/ddsctl/ddsctl/internal/class"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
@@ -147,7 +147,7 @@ func (l *layout) decoration(r row, one class.Listed) bool {
 }
 
 // summary matches what people write below a list, in the languages of the headings.
-var summary = regexp.MustCompile(userfile.SummaryRow.String() +
+var summary = lazyre.New(userfile.SummaryRow.String() +
 	`|^\d+ (?:students?|participants?|rows|records|studierende|teilnehmer|étudiants|estudiantes|alumnos)$` +
 	`|^(?:page|seite) \d`)
 

@@ -1,10 +1,10 @@
 package roster
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
@@ -39,7 +39,7 @@ func split(text string, separator rune) (rows []row, err error) {
 }
 
 // guarded matches the apostrophes with which sheet.Text keeps a spreadsheet from calculating a text.
-var guarded = regexp.MustCompile(`(^|[;,|\t\r\n])(["'\s]*)'([=+\-@＝＋－＠])`)
+var guarded = lazyre.New(`(^|[;,|\t\r\n])(["'\s]*)'([=+\-@＝＋－＠])`)
 
 // unescaped returns the text that a cell of an exported list stands for.
 func unescaped(cell string) string {

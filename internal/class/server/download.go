@@ -10,13 +10,13 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime/debug"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/workspace/imagefile"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 )
@@ -102,7 +102,7 @@ func (f Download) announce(say func(format string, args ...any)) {
 	say("offering %s, %s, SHA-256 %s", f.Name, numfmt.Bytes(float64(f.Size)), f.SHA256)
 }
 
-var programName = regexp.MustCompile(`^ddsctl-(linux|darwin|windows)-(amd64|arm64)(\.exe)?$`)
+var programName = lazyre.New(`^ddsctl-(linux|darwin|windows)-(amd64|arm64)(\.exe)?$`)
 
 // inspect describes a file that is offered under a name. If it is not a download, the result has no Arch.
 func inspect(path, name string) (Download, error) {

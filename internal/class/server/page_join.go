@@ -4,12 +4,12 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
-	"regexp"
 	"slices"
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/class/secret"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 )
 
@@ -95,7 +95,7 @@ func (s *Server) labelOf(student class.Student) string {
 }
 
 // plainOrigin matches the addresses that are safe in a command.
-var plainOrigin = regexp.MustCompile(`^https?://[\w.:\[\]-]+$`)
+var plainOrigin = lazyre.New(`^https?://[\w.:\[\]-]+$`)
 
 // invited checks a join link as the browser has opened it. It returns the student if the link is personal.
 func (s *Server) invited(text string) (link client.Link, student class.Student, err error) {

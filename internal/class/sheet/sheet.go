@@ -4,9 +4,10 @@ package sheet
 
 import (
 	"io"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Table is a table with one heading per column. Its cells are strings, ints, float64s, or nil for an empty cell.
@@ -66,7 +67,7 @@ func number(cell any) string {
 
 // formula matches where a formula could begin: at the start of a cell, and after each character that a spreadsheet may
 // take for a separator. Excel's settings for the region, not the file, decide which one that is.
-var formula = regexp.MustCompile(`(^|[;,|\t\r\n])(["'\s]*)([=+\-@＝＋－＠])`)
+var formula = lazyre.New(`(^|[;,|\t\r\n])(["'\s]*)([=+\-@＝＋－＠])`)
 
 // Text returns text in a form that a spreadsheet does not calculate when it opens a CSV file: an apostrophe precedes
 // each character that could begin a formula.

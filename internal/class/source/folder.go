@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"os"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/attempts"
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
@@ -25,9 +25,9 @@ const (
 var (
 	// unsafeInName matches what a shell or a file system treats specially. A leading dot would make the settings of an
 	// editor or of Git, which can run commands, and a leading dash would make a flag.
-	unsafeInName = regexp.MustCompile(`^[.-]|[^\pL\pM\pN._-]|\.$`)
+	unsafeInName = lazyre.New(`^[.-]|[^\pL\pM\pN._-]|\.$`)
 	// device matches the names that Windows reserves.
-	device = regexp.MustCompile(`(?i)^(?:con|prn|aux|nul|(?:com|lpt)\pN)(?:\.|$)`)
+	device = lazyre.New(`(?i)^(?:con|prn|aux|nul|(?:com|lpt)\pN)(?:\.|$)`)
 )
 
 // Write writes each solution to a folder of its own below dir.

@@ -9,10 +9,11 @@ import (
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/collect"
 	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // pageConsole returns a console that prints to a page of the dashboard.
-func pageConsole(page tui.LessonPage) *console.Console {
+func pageConsole(page lessonport.LessonPage) *console.Console {
 	con := plainConsole(page)
 	con.Page = page.(console.Page) // the dashboard has only one kind of page
 	return con
@@ -25,7 +26,7 @@ type dashLesson struct {
 }
 
 // Play leads the learner through the lab.
-func (d dashLesson) Play(ctx context.Context, page tui.LessonPage) (string, error) {
+func (d dashLesson) Play(ctx context.Context, page lessonport.LessonPage) (string, error) {
 	ws := workspace.New(d.config, pageConsole(page))
 	defer ws.Close()
 	return course.TeachRunning(ctx, ws, d.terminal, d.config.DefaultLab)
@@ -62,7 +63,7 @@ type dashCourse struct {
 }
 
 // Play leads the learner from lab to lab.
-func (d *dashCourse) Play(ctx context.Context, page tui.LessonPage) (string, error) {
+func (d *dashCourse) Play(ctx context.Context, page lessonport.LessonPage) (string, error) {
 	ws := workspace.New(d.config, pageConsole(page))
 	defer ws.Close()
 	ws.Adjusted = d.adjusted

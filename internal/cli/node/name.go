@@ -4,15 +4,15 @@ import (
 	"context"
 	"net"
 	"os"
-	"regexp"
 
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/images/node/resolver"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // containerID matches the hostname of a container whose Compose file sets none.
-var containerID = regexp.MustCompile(`^[0-9a-f]{12}$`)
+var containerID = lazyre.New(`^[0-9a-f]{12}$`)
 
 // hostName returns the name that a program inside a lab was given, or else that of its container. This is worker-2 and not the
 // container's ID, so that people recognize it.

@@ -79,7 +79,7 @@ func (p *printer) print(s telemetry.Snapshot) error {
 func (p *printer) exchange(b *bytes.Buffer, e telemetry.Exchange) error {
 	switch p.con.Format {
 	case output.JSON:
-		return console.PrintJSONLine(b, e)
+		return output.WriteJSON(b, e)
 	case output.YAML:
 		b.WriteString("---\n")
 		return output.Print(b, output.YAML, e, output.Rows{})

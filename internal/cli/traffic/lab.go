@@ -356,7 +356,7 @@ func trafficWatch(ctx context.Context, con *console.Console, c *trafficclient.Cl
 				return err
 			}
 		case con.Format == output.JSON:
-			if err := console.PrintJSONLine(con.Stdout, item); err != nil {
+			if err := output.WriteJSON(con.Stdout, item); err != nil {
 				return err
 			}
 		case live:

@@ -3,7 +3,8 @@
 package output
 
 import (
-	"encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"fmt"
 	"io"
 
@@ -43,13 +44,10 @@ func (f *Format) Set(s string) error {
 func Print(w io.Writer, f Format, data any, table Rows) error {
 	switch f {
 	case JSON:
-		enc := json.NewEncoder(w)
-		enc.SetEscapeHTML(false)
-		enc.SetIndent("", "  ")
-		return enc.Encode(FillEmptyLists(data))
+		return WriteJSON(w, data, jsontext.EscapeForHTML(false), jsontext.WithIndent("  "))
 	case YAML:
 		// Convert via JSON, so that both formats have the same keys.
-		raw, err := json.Marshal(FillEmptyLists(data))
+		raw, err := json.Marshal(data, documented)
 		if err != nil {
 			return err
 		}

@@ -1,11 +1,12 @@
 package output
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 
 	"github.com/charmbracelet/x/ansi"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Plain removes everything from a text that a terminal would interpret instead of showing: escape sequences, control
@@ -24,7 +25,7 @@ func Plain(text string) string {
 }
 
 // painted matches escape sequences for colours and bold text, which ddsctl uses itself.
-var painted = regexp.MustCompile("\x1b\\[[0-9;:]*m")
+var painted = lazyre.New("\x1b\\[[0-9;:]*m")
 
 // Tame is like Plain, but keeps colours, for texts that ddsctl has coloured.
 func Tame(text string) string {

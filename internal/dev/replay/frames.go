@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 	"github.com/ddsctl/ddsctl/tui/record"
 )
 
@@ -86,7 +87,7 @@ func (f Frame) Draw(ctx context.Context, lab string) (*cell.Canvas, *theme.Theme
 	if !f.Lesson {
 		return tui.Still(ctx, o, f.Width, f.Height, len(f.Seen))
 	}
-	subject := tui.Subject{View: f.Step.View, Nodes: f.Step.Nodes, Open: f.Covered, Measurable: f.Covered}
+	subject := lessonport.Subject{View: f.Step.View, Nodes: f.Step.Nodes, Open: f.Covered, Measurable: f.Covered}
 	return tui.StillLesson(ctx, o, subject, f.Width, f.Height, len(f.Seen))
 }
 

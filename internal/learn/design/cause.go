@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 	"unicode"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 )
@@ -75,7 +75,7 @@ func (s *session) restart(ctx context.Context) error {
 	return nil
 }
 
-var ipAddress = regexp.MustCompile(`\b\d+(\.\d+){3}\b`)
+var ipAddress = lazyre.New(`\b\d+(\.\d+){3}\b`)
 
 // withNames replaces the addresses of nodes in a text of the tester, which does not know their names.
 func (s *session) withNames(ctx context.Context, text string) string {

@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/labs/code/compose"
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
@@ -80,7 +81,7 @@ func (b *Brief) read(ctx context.Context, in compose.Input) (d design, err error
 	return d, nil
 }
 
-var serviceName = regexp.MustCompile(`^[a-z][a-z0-9_-]{0,29}$`)
+var serviceName = lazyre.New(`^[a-z][a-z0-9_-]{0,29}$`)
 
 // checkName refuses the names with which a fault would miss its node, or a node could pose as one of the brief.
 func (b *Brief) checkName(name string) error {

@@ -15,7 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/wordwrap"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
-	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 const (
@@ -30,7 +30,7 @@ func (s *session) doing(text string) {
 	if s.page != nil {
 		rows := slices.Clone(s.rounds.Rows)
 		rows[s.rounds.Index()].Current = true
-		s.page.Workbench(&tui.Workbench{Title: "rounds", Stages: rows, Doing: text})
+		s.page.Workbench(&lessonport.Workbench{Title: "rounds", Stages: rows, Doing: text})
 	}
 }
 

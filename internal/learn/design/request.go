@@ -3,13 +3,13 @@ package design
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/learn/workbench"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
-var wordInPath = regexp.MustCompile(`/[A-Z]+\b`)
+var wordInPath = lazyre.New(`/[A-Z]+\b`)
 
 // receivers returns the services of a design. Requests go to its first front, unless they name another node.
 func (d design) receivers(project string) workbench.Receivers {

@@ -17,7 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
-	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // session checks the versions of one design.
@@ -26,9 +26,9 @@ type session struct {
 	files     workbench.Files
 	site      site
 	con       *console.Console
-	page      tui.WorkbenchScreen // nil for scrolling text
-	silent    bool                // it prints no results
-	forAuthor bool                // no learner is at work, so nothing is stored
+	page      lessonport.WorkbenchScreen // nil for scrolling text
+	silent    bool                       // it prints no results
+	forAuthor bool                       // no learner is at work, so nothing is stored
 	// suspect is the only wrong service of an example, or "". It saves the faults that hit only other services.
 	suspect string
 
@@ -150,7 +150,7 @@ func (s *session) earnsPoints() (bool, error) {
 	if s.brief.isChange(at) {
 		return s.brief.sheet.Passed(s.brief.Rounds()[at-1])
 	}
-	return !slices.ContainsFunc(s.rounds.Rows[:at], func(row tui.Stage) bool { return row.Stale }), nil
+	return !slices.ContainsFunc(s.rounds.Rows[:at], func(row lessonport.Stage) bool { return row.Stale }), nil
 }
 
 // record stores the first pass of the current round; a failure is no attempt.

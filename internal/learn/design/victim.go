@@ -3,11 +3,11 @@ package design
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 )
 
@@ -15,7 +15,7 @@ import (
 const addressPlaceholder = "{address}"
 
 // placeholder in a fault repeats its check for each victim that it selects.
-var placeholder = regexp.MustCompile(`\{([\w=-]+)\}`)
+var placeholder = lazyre.New(`\{([\w=-]+)\}`)
 
 // victim is a node, or a group of nodes that fail together.
 type victim struct {

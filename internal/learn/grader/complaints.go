@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -13,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/labenv"
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/crashlog"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
@@ -76,9 +76,9 @@ func isExpected(c crashlog.Complaint, own crashlog.Frame) bool {
 
 var (
 	// misspelt matches the exceptions of Python that no input and no fault can cause.
-	misspelt = regexp.MustCompile(`^(Name|UnboundLocal|Import|ModuleNotFound)Error\b`)
+	misspelt = lazyre.New(`^(Name|UnboundLocal|Import|ModuleNotFound)Error\b`)
 	// failedCall matches those that the faults of a lab cause.
-	failedCall = regexp.MustCompile(`^((OS|Timeout|BrokenPipe|Connection\w*)Error\b|(socket|http\.client|urllib)\.)`)
+	failedCall = lazyre.New(`^((OS|Timeout|BrokenPipe|Connection\w*)Error\b|(socket|http\.client|urllib)\.)`)
 )
 
 // logReader reads the logs of a lab. It connects when it is first used, and has to be closed.
@@ -209,6 +209,6 @@ func (g *Grader) tellComplaints(ctx context.Context, b *taskCopy, ex format.Exer
 }
 
 // programLine matches the start of a finding about a line. The checks in earlier copies write FILE:LINE.
-var programLine = regexp.MustCompile(`^[^\n]*\w\.py(, line |:)\d+`)
+var programLine = lazyre.New(`^[^\n]*\w\.py(, line |:)\d+`)
 
 func namesLine(s exercise.Sample) bool { return s.Exit != 0 && programLine.MatchString(s.Output) }

@@ -3,12 +3,12 @@ package grader
 import (
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/learn/labcopy"
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
@@ -90,7 +90,7 @@ func excerptOf(output, match string) string {
 }
 
 // jsonField matches a key with a value that is neither an object nor a list.
-var jsonField = regexp.MustCompile(`"(\w+)":\s*("(?:[^"\\]|\\.)*"|[\w.+-]+)`)
+var jsonField = lazyre.New(`"(\w+)":\s*("(?:[^"\\]|\\.)*"|[\w.+-]+)`)
 
 // namedFields reduces JSON to the fields that a pattern names. It returns other texts as they are, and also JSON
 // without such a field.

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -17,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/workbench"
 	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 )
@@ -103,8 +103,8 @@ func keepLog(project, text string) (file string, err error) {
 }
 
 var (
-	buildStep = regexp.MustCompile(`^(\[[^\]]*\d+/\d+\]|(?i:step) \d+/\d+ ?:) `) // BuildKit; the others
-	errorLine = regexp.MustCompile(`(?i)(^|\s)(error|fatal|panic)(:|\[|\s)|(error|exception):|^E: |: not found`)
+	buildStep = lazyre.New(`^(\[[^\]]*\d+/\d+\]|(?i:step) \d+/\d+ ?:) `) // BuildKit; the others
+	errorLine = lazyre.New(`(?i)(^|\s)(error|fatal|panic)(:|\[|\s)|(error|exception):|^E: |: not found`)
 )
 
 // causeIn returns the lines of a Dockerfile's log that show why it has failed: the last step, its first errors, and its

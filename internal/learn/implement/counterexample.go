@@ -3,7 +3,6 @@ package implement
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/lib/draw/sequence"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -31,7 +31,7 @@ type failed struct {
 }
 
 // ruleNumber finds the rule in the output of a command, or in the text of a check.
-var ruleNumber = regexp.MustCompile(`(?m)^\{"rule": ?(\d+)\}$|\(rule (\d+)\)\z`)
+var ruleNumber = lazyre.New(`(?m)^\{"rule": ?(\d+)\}$|\(rule (\d+)\)\z`)
 
 // rule returns the number of the contract's rule that is broken, or 0.
 func (f failed) rule(t recording) int {
@@ -153,7 +153,7 @@ func lastNodeFault(t recording) string {
 }
 
 // timeLimit finds the time in an expectation such as p99 < 1s or slower{than=400ms} < 10%.
-var timeLimit = regexp.MustCompile(`(?:than=|<=?)\s*([\d.]+[µum]?s)\b`)
+var timeLimit = lazyre.New(`(?:than=|<=?)\s*([\d.]+[µum]?s)\b`)
 
 // breakerOf returns the rule for the requests that break an expectation.
 func breakerOf(expectation string) func(telemetry.Exchange) bool {

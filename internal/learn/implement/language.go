@@ -1,12 +1,12 @@
 package implement
 
 import (
-	"regexp"
 	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Language determines how a program is built and run.
@@ -23,7 +23,7 @@ type Language struct {
 
 	manifests []string // files that list dependencies
 	// missingPackage matches the error about a package that is not installed. Its group is the package's name.
-	missingPackage *regexp.Regexp
+	missingPackage *lazyre.Regexp
 }
 
 // On a busy machine, a virtual machine can need many times as long to start as on an idle one.
@@ -38,25 +38,25 @@ var (
 		Name: "python", main: "main.py", sources: []string{"*.py"}, generated: []string{"venv"},
 		image: images.Prefix + "python", startTimeout: quickStart,
 		manifests:      []string{"requirements.txt", "pyproject.toml", "Pipfile"},
-		missingPackage: regexp.MustCompile(`ModuleNotFoundError: No module named '([^']+)'`),
+		missingPackage: lazyre.New(`ModuleNotFoundError: No module named '([^']+)'`),
 	}
 	Go = Language{
 		Name: "go", main: "main.go", sources: []string{"*.go", "go.mod"}, generated: []string{"vendor"},
 		image: images.Prefix + "go", startTimeout: quickStart,
 		manifests:      []string{"go.sum", "vendor"},
-		missingPackage: regexp.MustCompile(`module (?:providing|provides) package ([^\s;:]+)`),
+		missingPackage: lazyre.New(`module (?:providing|provides) package ([^\s;:]+)`),
 	}
 	Java = Language{
 		Name: "java", main: "Main.java", sources: []string{"*.java"},
 		image: images.Prefix + "java", startTimeout: slowStart,
 		manifests:      []string{"pom.xml", "build.gradle", "build.gradle.kts", "lib"},
-		missingPackage: regexp.MustCompile(`error: package (\w+\.\S+) does not exist`),
+		missingPackage: lazyre.New(`error: package (\w+\.\S+) does not exist`),
 	}
 	JavaScript = Language{
 		Name: "javascript", main: "main.js", sources: []string{"*.js", "*.mjs", "*.cjs", "package.json"},
 		image: images.Prefix + "javascript", startTimeout: slowStart,
 		manifests:      []string{"package.json", "node_modules"},
-		missingPackage: regexp.MustCompile(`Cannot find (?:module|package) '([^'./][^']*)'`),
+		missingPackage: lazyre.New(`Cannot find (?:module|package) '([^'./][^']*)'`),
 	}
 	Docker = Language{
 		Name: "docker", main: "Dockerfile", generated: []string{"venv", "target"}, startTimeout: slowStart,

@@ -8,13 +8,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/labs"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -131,7 +131,7 @@ func (p *Pattern) Rules() (rules []string) {
 	return rules
 }
 
-var numberedItem = regexp.MustCompile(`(?m)^(\d+)\. (.*(?:\n +\S.*)*)`)
+var numberedItem = lazyre.New(`(?m)^(\d+)\. (.*(?:\n +\S.*)*)`)
 
 // quote returns a rule with its number, or "" if the contract has no such rule.
 func (p *Pattern) quote(number int) string {

@@ -8,7 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/workbench"
 	"github.com/ddsctl/ddsctl/lib/draw/sequence"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // prompt fills a terminal of 80 columns. Its argument is the number of stages.
@@ -21,13 +21,13 @@ const keys = "To change the program, edit `%s` in your editor. Here, enter one o
 // screenView shows a session on a page of the dashboard.
 type screenView struct {
 	*tester
-	page tui.WorkbenchScreen
+	page lessonport.WorkbenchScreen
 }
 
 // introduce shows the contract while the lab starts.
-func introduce(page tui.WorkbenchScreen, p *Pattern, f Folder) {
+func introduce(page lessonport.WorkbenchScreen, p *Pattern, f Folder) {
 	stages := workbench.NewStages(p.sheet, p.Stages()).Rows
-	page.Workbench(&tui.Workbench{Stages: stages, Output: func() []string { return nil }})
+	page.Workbench(&lessonport.Workbench{Stages: stages, Output: func() []string { return nil }})
 	page.Place(f.Main())
 	page.Clear("")
 	_ = page.Markdown(fmt.Sprintf("Open `%s` in your editor. Each time you save it, it is tested here.\n\n%s",
@@ -49,8 +49,8 @@ func (v screenView) begin(stage int) {
 	_ = v.page.Markdown(v.task(stage))
 }
 
-func (v screenView) update(stages []tui.Stage, doing string) {
-	v.page.Workbench(&tui.Workbench{Stages: stages, Doing: doing, Output: v.output.ofProgram})
+func (v screenView) update(stages []lessonport.Stage, doing string) {
+	v.page.Workbench(&lessonport.Workbench{Stages: stages, Doing: doing, Output: v.output.ofProgram})
 }
 
 func (v screenView) judged(ctx context.Context, stage int, o outcome) {

@@ -27,7 +27,7 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
-	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // fakeProgram is a program with its lab. Each stage has one command, whose argument is its name.
@@ -135,8 +135,8 @@ func newSession(t *testing.T, test *tester) *session {
 
 // textPage collects the texts of a page.
 type textPage struct {
-	tui.WorkbenchScreen // nil: a call of any other method is a mistake
-	shown               string
+	lessonport.WorkbenchScreen // nil: a call of any other method is a mistake
+	shown                      string
 }
 
 func (p *textPage) Markdown(text string) error {

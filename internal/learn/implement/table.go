@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/code/labs"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // tableRow is a row of the contract's first table with the columns request, status and a description.
@@ -15,10 +16,10 @@ type tableRow struct {
 }
 
 var (
-	tableHead    = regexp.MustCompile(`^\| request \| status \|`)
-	requestInRow = regexp.MustCompile("`([A-Z]+) (/[^`? ]*)")
-	placeholder  = regexp.MustCompile(`[A-Z]{2,}`)
-	statusInRow  = regexp.MustCompile(`\b[1-5](\d\d|xx)\b`)
+	tableHead    = lazyre.New(`^\| request \| status \|`)
+	requestInRow = lazyre.New("`([A-Z]+) (/[^`? ]*)")
+	placeholder  = lazyre.New(`[A-Z]{2,}`)
+	statusInRow  = lazyre.New(`\b[1-5](\d\d|xx)\b`)
 )
 
 // rows returns the table of the requests that the program serves. An empty first cell repeats the one above.

@@ -12,7 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/draw/sequence"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // view shows a session: as scrolling text, or on the dashboard's page.
@@ -20,7 +20,7 @@ type view interface {
 	// begin announces that a stage runs.
 	begin(stage int)
 	// update shows the list of stages, and the current activity.
-	update(stages []tui.Stage, doing string)
+	update(stages []lessonport.Stage, doing string)
 	// judged shows the result of a stage.
 	judged(ctx context.Context, stage int, o outcome)
 	// passed shows that all stages pass.
@@ -73,19 +73,19 @@ func (t *tester) newSession() *session {
 
 // failing returns the number of the stage that has failed in the last run, or 0.
 func (s *session) failing() int {
-	fails := func(row tui.Stage) bool { return row.Verdict == expect.Fails && !row.Stale }
+	fails := func(row lessonport.Stage) bool { return row.Verdict == expect.Fails && !row.Stale }
 	return 1 + slices.IndexFunc(s.stages.Rows, fails)
 }
 
 // watch runs the stages after each save. page is nil for scrolling text.
-func (s *session) watch(ctx context.Context, page tui.WorkbenchScreen) error {
+func (s *session) watch(ctx context.Context, page lessonport.WorkbenchScreen) error {
 	if err := s.resume(); err != nil {
 		return err
 	}
 	return s.loop(page).Run(ctx)
 }
 
-func (s *session) loop(page tui.WorkbenchScreen) workbench.Loop {
+func (s *session) loop(page lessonport.WorkbenchScreen) workbench.Loop {
 	return workbench.Loop{Console: s.con, Files: s.folder.files(), Stages: s.stages, Page: page, Prompt: prompt,
 		Check: s.advance, Choose: s.stages.MoveTo, Answer: s.answer}
 }
@@ -100,7 +100,7 @@ func (s *session) resume() error {
 			rows[i].Verdict, rows[i].Stale = expect.Holds, true
 		}
 	}
-	s.stages.MoveTo(max(slices.IndexFunc(rows, func(row tui.Stage) bool { return row.Verdict == "" }), 0))
+	s.stages.MoveTo(max(slices.IndexFunc(rows, func(row lessonport.Stage) bool { return row.Verdict == "" }), 0))
 	if s.Stage != 0 {
 		s.stages.MoveTo(s.Stage - 1)
 	}
@@ -171,8 +171,8 @@ func (s *session) doing(text string) {
 // plainView prints scrolling text.
 type plainView struct{ *tester }
 
-func (plainView) update([]tui.Stage, string) {}
-func (plainView) draw(sequence.Diagram)      {}
+func (plainView) update([]lessonport.Stage, string) {}
+func (plainView) draw(sequence.Diagram)             {}
 
 func (v plainView) begin(stage int) {
 	if v.pattern.Searches(v.pattern.Stages()[stage]) {

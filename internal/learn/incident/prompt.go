@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/incident/cases"
 	"github.com/ddsctl/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/crashlog"
 )
 
@@ -34,7 +34,7 @@ func (s *session) openShell(ws *workspace.Workspace, terminal *console.Console) 
 }
 
 // ownCommand matches the commands for other terminals. The shell would print their reply a second time.
-var ownCommand = regexp.MustCompile(`^ddsctl +incident +(?:(changes|hint|reveal)|answer((?: +\w[\w.-]*){2,}))$`)
+var ownCommand = lazyre.New(`^ddsctl +incident +(?:(changes|hint|reveal)|answer((?: +\w[\w.-]*){2,}))$`)
 
 // read runs the learner's commands and sends the other lines, until listening ends. At the end of the input, the case
 // goes on for other terminals.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/offtask"
 	"github.com/ddsctl/ddsctl/labs/code/labs"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/runtime/crashlog"
 	"github.com/ddsctl/ddsctl/runtime/mountpath"
@@ -114,8 +115,8 @@ func fromCause(log, file string, edited []string) string {
 }
 
 var (
-	settingWord = regexp.MustCompile(`\w[\w.-]*`)
-	quotedWord  = regexp.MustCompile(`["'](` + settingWord.String() + `)["']`)
+	settingWord = lazyre.New(`\w[\w.-]*`)
+	quotedWord  = lazyre.New(`["'](` + settingWord.String() + `)["']`)
 )
 
 // EditedWords returns the words in the lines that the learner has changed in some files of the copy in dir.

@@ -8,7 +8,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
-	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // Experiment runs a trial of each design of an experiment, and shows the results side by side.
@@ -16,7 +16,7 @@ func (s sessionStage) Experiment(ctx context.Context, e format.Experiment) error
 	s.nextImages.Pause()
 	s.cards.restart()
 	if s.Env.Page != nil {
-		s.Env.Page.Present(tui.Subject{View: e.View})
+		s.Env.Page.Present(lessonport.Subject{View: e.View})
 	}
 
 	table := experiment.Table{Experiment: e}

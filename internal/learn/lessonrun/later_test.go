@@ -12,7 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/labenv/fakelab"
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/lib/draw/card"
-	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // chartPage is a turningPage that notes the prediction in its chart.
@@ -21,8 +21,8 @@ type chartPage struct {
 	predicted float64
 }
 
-func (p *chartPage) Predict(prediction tui.Prediction) { p.predicted = prediction.Answer }
-func (*chartPage) Measure() func()                     { return func() {} }
+func (p *chartPage) Predict(prediction lessonport.Prediction) { p.predicted = prediction.Answer }
+func (*chartPage) Measure() func()                            { return func() {} }
 
 func TestALessonGradesWhatFollowsATaskThatIsLeftForLater(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -16,7 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/draw/markdown"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
-	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // reader is a learner who reads the first step of a lesson, and leaves at its prompt.
@@ -44,7 +44,7 @@ func (*reader) WaitsFor(context.Context, format.Exercise) string { return "" }
 func (*reader) Finished(lesson.Step) bool                        { return false }
 
 // pagesOf returns how many pages of a terminal of 80 by 24 a text fills. They overlap by a row.
-func pagesOf(rows int, subject tui.Subject) int {
+func pagesOf(rows int, subject lessonport.Subject) int {
 	page := 12
 	if subject.View != "" {
 		page = 9

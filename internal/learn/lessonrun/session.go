@@ -16,7 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
-	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // Session is a learner's sitting at one lesson. It connects the lab and the grades with what the screen shows of them.
@@ -30,9 +30,9 @@ type Session struct {
 	early      restoredLab
 	steps      []lesson.Step
 	cards      resultCards
-	subject    tui.Subject // of the current step
-	question   bool        // the current step asks for a number, which the lab may measure at any time
-	judged     string      // the ID of the question whose prediction has got its verdict in the current step, or ""
+	subject    lessonport.Subject // of the current step
+	question   bool               // the current step asks for a number, which the lab may measure at any time
+	judged     string             // the ID of the question whose prediction has got its verdict in the current step, or ""
 }
 
 // Options configure a Session.
@@ -164,7 +164,7 @@ func (s *Session) Attempt(ctx context.Context, ex format.Exercise, answer string
 	if number, ok := lesson.Predicted(ex, answer); ok && s.ws.Page != nil {
 		n := ex.Predict.Number
 		s.cards.predicted = new(answers.Short(s.FirstPrediction(ctx, ex, number)))
-		s.ws.Page.Predict(tui.Prediction{Answer: *s.cards.predicted, Unit: n.Unit, Value: figureOf(n.Measure)})
+		s.ws.Page.Predict(lessonport.Prediction{Answer: *s.cards.predicted, Unit: n.Unit, Value: figureOf(n.Measure)})
 	}
 	if s.question { // the measurement is the answer, whether the learner's number is right or not
 		s.answered()

@@ -8,13 +8,13 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/guidetext"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
-	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // subjectOf returns what the screen shows of the lab when a step begins.
-func subjectOf(steps []lesson.Step, at int) tui.Subject {
+func subjectOf(steps []lesson.Step, at int) lessonport.Subject {
 	step := steps[at]
-	subject := tui.Subject{View: step.View, Nodes: step.Nodes}
+	subject := lessonport.Subject{View: step.View, Nodes: step.Nodes}
 	if ex := step.Exercise; ex != nil && ex.Edit != nil { // until the first save, its text needs the rows of the view
 		subject.View = ""
 	}

@@ -21,7 +21,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/draw/card"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
-	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // sitting plays the real lesson of a lab with the real rules. Its lab only notes what runs.
@@ -39,8 +39,8 @@ type sitting struct {
 // turningPage is a heldPage that a whole lesson can use.
 type turningPage struct{ heldPage }
 
-func (*turningPage) Turn(int, int)       {}
-func (*turningPage) Present(tui.Subject) {}
+func (*turningPage) Turn(int, int)              {}
+func (*turningPage) Present(lessonport.Subject) {}
 
 // sitAt returns a lesson in which all steps before a question are finished.
 func sitAt(t *testing.T, slug, id string) (*sitting, format.Exercise) {

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/learn/patterns/sketch"
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/labs"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // diagram reads lanes if there is an axis, and otherwise a system.
@@ -57,7 +57,7 @@ func (p *page) system(ctx context.Context, of labVariant, diagram string) (sketc
 const allClients = "users"
 
 // nodeNumber matches the end of a name such as leaf-3.
-var nodeNumber = regexp.MustCompile(`-\d+$`)
+var nodeNumber = lazyre.New(`-\d+$`)
 
 // countOf returns the number of a lab's nodes that have a name, with or without their number. A workload counts as one.
 func countOf(lab *labs.Lab, name string) (count int) {

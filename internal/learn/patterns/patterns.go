@@ -7,12 +7,12 @@ import (
 	"context"
 	_ "embed"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"text/template"
 
 	"github.com/ddsctl/ddsctl/labs/code/labs"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 )
 
@@ -22,7 +22,7 @@ import (
 var prose string
 
 // markup matches a comment or a link of the page, and captures the link's text.
-var markup = regexp.MustCompile(`<!--.*-->\n\n|\[([^\]]+)\]\([^)]+\)`)
+var markup = lazyre.New(`<!--.*-->\n\n|\[([^\]]+)\]\([^)]+\)`)
 
 // Text returns the page in Markdown for a terminal. Its pictures are drawn with characters, and it has no links.
 func Text(ctx context.Context) (string, error) {
@@ -109,7 +109,7 @@ func (p *page) open(ctx context.Context, slug, variant string) (*labs.Lab, error
 }
 
 // citation matches the link and the authors of a guide's further reading.
-var citation = regexp.MustCompile(`## Further reading\s+(\[[^\]]+\]\([^)]+\) \([^)]+\))`)
+var citation = lazyre.New(`## Further reading\s+(\[[^\]]+\]\([^)]+\) \([^)]+\))`)
 
 // sourceOf returns the paper or postmortem that a lab's guide cites.
 func (p *page) sourceOf(ctx context.Context, slug string) (string, error) {

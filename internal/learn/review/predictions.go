@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/note"
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/labs"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
@@ -135,7 +135,7 @@ func Number(answer, unit string) string {
 }
 
 // opening matches the first two sentences of a text.
-var opening = regexp.MustCompile(`^(.*?[.!?]( |$)){1,2}`)
+var opening = lazyre.New(`^(.*?[.!?]( |$)){1,2}`)
 
 // lessonOf returns what a question teaches: the conclusion on its card, or else the beginning of its explanation.
 func lessonOf(lab *format.Lab, ex format.Exercise) string {

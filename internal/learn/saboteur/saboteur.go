@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Saboteur is a change that does none of the work of a task or a remedy.
@@ -62,7 +64,7 @@ func Breaking(file, text string) (all []Saboteur) {
 const closedPort = "9"
 
 // serviceStart matches the first line of a service in a Compose file, and of anything else at that depth.
-var serviceStart = regexp.MustCompile(`(?m)^ {0,2}[\w-]+:`)
+var serviceStart = lazyre.New(`(?m)^ {0,2}[\w-]+:`)
 
 // Misdirecting returns the saboteur with which a right configuration runs, but calls its neighbours at a closed port.
 // In a Compose file, it spoils only the services that differ from those in wrong.
@@ -104,7 +106,7 @@ def handle(request):
 `
 
 // requiredCall matches a call in the configuration of the role tier.
-var requiredCall = regexp.MustCompile(`(?m)^(\s*- \{url: "[^"]*")[^}]*\}`)
+var requiredCall = lazyre.New(`(?m)^(\s*- \{url: "[^"]*")[^}]*\}`)
 
 // Swallowing returns the saboteur that hides the errors of a file that is still wrong, if it knows how. right is the
 // text that solves the problem: if that ignores errors itself, doing so is no sabotage.

@@ -12,7 +12,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // Work is what a Loop does until it has finished, or the learner saves or enters something else.
@@ -27,7 +27,7 @@ type Loop struct {
 	// Choose makes the next Check begin with the stage that has an index.
 	Choose func(index int)
 	// Page reads the learner's lines. It is nil for scrolling text.
-	Page tui.WorkbenchScreen
+	Page lessonport.WorkbenchScreen
 	// Prompt is a format whose argument is the number of stages.
 	Prompt string
 	// Answer returns the work that a line asks for, or else a text in Markdown. It gets the lines that React does not

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"net"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -16,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
 )
 
@@ -29,9 +29,9 @@ const (
 )
 
 var (
-	requestLine   = regexp.MustCompile(`^(?i:(GET|HEAD|POST|PUT|PATCH|DELETE))\s+(?:http://)?(\S+)\s*(.*)$`)
-	requestInText = regexp.MustCompile("`((?:GET|POST|PUT) /[^` ]*)`")
-	replicaSuffix = regexp.MustCompile(`-[0-9]+$`)
+	requestLine   = lazyre.New(`^(?i:(GET|HEAD|POST|PUT|PATCH|DELETE))\s+(?:http://)?(\S+)\s*(.*)$`)
+	requestInText = lazyre.New("`((?:GET|POST|PUT) /[^` ]*)`")
+	replicaSuffix = lazyre.New(`-[0-9]+$`)
 )
 
 // Request is an HTTP request that the learner has typed.

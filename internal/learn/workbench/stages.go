@@ -14,13 +14,13 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
-	"github.com/ddsctl/ddsctl/tui"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // Stages are the stages of a program or the rounds of a design, with the verdicts of their latest runs.
 type Stages struct {
 	// Rows has an entry for each one. Only the Work that is running may use them.
-	Rows []tui.Stage
+	Rows []lessonport.Stage
 
 	sheet     score.Sheet
 	exercises []format.Exercise
@@ -31,7 +31,7 @@ type Stages struct {
 func NewStages(sheet score.Sheet, exercises []format.Exercise) *Stages {
 	s := &Stages{sheet: sheet, exercises: exercises}
 	for _, ex := range exercises {
-		s.Rows = append(s.Rows, tui.Stage{Title: ex.Title})
+		s.Rows = append(s.Rows, lessonport.Stage{Title: ex.Title})
 	}
 	return s
 }

@@ -2,9 +2,10 @@ package poll
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file adapts the texts of a lesson to a room, in which nobody has a terminal or a copy of the lab.
@@ -13,13 +14,13 @@ var (
 	// inTheRoom renames what only a single learner has. The rest of such a sentence is a fact that the room needs.
 	inTheRoom = strings.NewReplacer("Your copy", "The lab", "your copy", "the lab")
 	// checkActs matches the grader as the subject of a sentence, but not a health check in the middle of one.
-	checkActs = regexp.MustCompile(`^The check\b`)
-	homework  = regexp.MustCompile(`\bddsctl [a-z]|^(\$ )?curl |^(Ask|Type|Press|Run|Open) |\bthe guide\b|` +
+	checkActs = lazyre.New(`^The check\b`)
+	homework  = lazyre.New(`\bddsctl [a-z]|^(\$ )?curl |^(Ask|Type|Press|Run|Open) |\bthe guide\b|` +
 		`\b(next|last|previous) (task|step|exercise|question)|\bfor you to\b`)
-	secondTry   = regexp.MustCompile(`^(Look|Compare|Count|Divide|Leave|Put|Try|Use) `)
-	sentenceEnd = regexp.MustCompile(`[.?!][)"*]* `)
+	secondTry   = lazyre.New(`^(Look|Compare|Count|Divide|Leave|Put|Try|Use) `)
+	sentenceEnd = lazyre.New(`[.?!][)"*]* `)
 	// layout matches a paragraph whose lines must stay: code, a list or a table.
-	layout = regexp.MustCompile("(?m)^(    |```|[-*|] |\\d\\. )")
+	layout = lazyre.New("(?m)^(    |```|[-*|] |\\d\\. )")
 )
 
 // SpokenText returns Markdown without its instructions for a learner at a terminal.

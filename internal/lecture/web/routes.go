@@ -8,9 +8,10 @@ import (
 	"net"
 	"net/http"
 	"net/url"
-	"regexp"
 
 	"golang.org/x/time/rate"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // A whole room may share one address. So an address only limits how many browsers can join, and after that, a flood
@@ -121,7 +122,7 @@ func (h *Hall) admit(w http.ResponseWriter, r *http.Request) *reply {
 }
 
 // wellFormed matches what rand.Text returns.
-var wellFormed = regexp.MustCompile(`^[A-Z2-7]{26,64}$`)
+var wellFormed = lazyre.New(`^[A-Z2-7]{26,64}$`)
 
 // identityOf returns the cookie for a browser that joins. It keeps the one from another lecture, which has its votes
 // under that name and may be resumed.

@@ -2,11 +2,11 @@ package experiment
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -115,9 +115,9 @@ func (a *amount) markdown() string {
 
 var (
 	// markup matches the signs that Markdown interprets anywhere in a line, and what makes a word a link.
-	markup = regexp.MustCompile("[\\\\`*_\\[\\]<>|#~&$@]|://|\\bwww\\.")
+	markup = lazyre.New("[\\\\`*_\\[\\]<>|#~&$@]|://|\\bwww\\.")
 	// listMarker matches what makes a list or a rule of a paragraph.
-	listMarker = regexp.MustCompile(`^(\d*)([-+.)=])`)
+	listMarker = lazyre.New(`^(\d*)([-+.)=])`)
 )
 
 // escaped returns a text as one line that Markdown shows as it is.

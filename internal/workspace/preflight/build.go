@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"net/url"
 	"os"
-	"regexp"
 	"slices"
 
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/images"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/network"
 	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/doctor"
@@ -66,7 +66,7 @@ func (s site) startBuilder(ctx context.Context) (id string, free int64, err erro
 }
 
 // releaseFile matches the address of a mirror's index in the output of apt-get.
-var releaseFile = regexp.MustCompile(`[^'\s]+/InRelease`)
+var releaseFile = lazyre.New(`[^'\s]+/InRelease`)
 
 // download fetches that index. The login page of a wireless network would also come with the status 200.
 const download = `/usr/lib/apt/apt-helper -o Acquire::Retries=0 download-file "$0" /tmp/index || exit

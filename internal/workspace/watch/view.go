@@ -14,7 +14,7 @@ import (
 // View determines how Snapshots are printed.
 func View(con *console.Console, once bool) func(telemetry.Snapshot) error {
 	if con.Format == output.JSON {
-		return func(s telemetry.Snapshot) error { return console.PrintJSONLine(con.Stdout, s) }
+		return func(s telemetry.Snapshot) error { return output.WriteJSON(con.Stdout, s) }
 	}
 	if con.Format == output.YAML {
 		return func(s telemetry.Snapshot) error {

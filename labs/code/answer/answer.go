@@ -10,12 +10,12 @@ package answer
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // AmbiguousError means that an answer has several readings that the question allows.
@@ -82,7 +82,7 @@ func choice(choices []format.Choice, text string) (string, error) {
 var (
 	markup = strings.NewReplacer("`", "", "*", "", `"`, "")
 	// aroundDigits matches the text before the first digit, and the text after the last one.
-	aroundDigits = regexp.MustCompile(`^\D+|\D+$`)
+	aroundDigits = lazyre.New(`^\D+|\D+$`)
 )
 
 // words returns a text in lower case, with single spaces, and without markup and final punctuation.

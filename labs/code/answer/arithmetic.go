@@ -2,10 +2,11 @@ package answer
 
 import (
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 const (
@@ -15,9 +16,9 @@ const (
 
 var (
 	// calculation matches numbers with operators between them, at the beginning of a text.
-	calculation = regexp.MustCompile(
+	calculation = lazyre.New(
 		`^[( ]*` + operand + `(?:[) %]*` + operator + `[( ]*` + operand + `)+(?: ?[)%])*`)
-	token     = regexp.MustCompile(operand + `|\S`)
+	token     = lazyre.New(operand + `|\S`)
 	operators = strings.NewReplacer("x", "*", "×", "*", "·", "*", "÷", "/")
 	exponents = strings.NewReplacer("²", "^2", "³", "^3")
 )

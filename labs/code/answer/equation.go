@@ -3,14 +3,14 @@ package answer
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // equation matches a calculation with its result.
-var equation = regexp.MustCompile(`^(.*[\d½⅓⅔¼¾].*?) ?[=≈] ?(.+)$`)
+var equation = lazyre.New(`^(.*[\d½⅓⅔¼¾].*?) ?[=≈] ?(.+)$`)
 
 // roundingError is the part of a result by which people round it.
 const roundingError = 0.05

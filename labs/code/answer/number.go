@@ -3,12 +3,12 @@ package answer
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // precision is the number of significant digits in an answer.
@@ -17,12 +17,12 @@ const precision = 8
 const digits = `[-+]?[.,]?\d+(?:[.,'_ ]\d+)*(?:e[-+]?\d+)?`
 
 var (
-	hedge = regexp.MustCompile(`^(?:(?:about|around|roughly|approximately|approx\.?|circa|ca\.?|nearly|almost|maybe|` +
+	hedge = lazyre.New(`^(?:(?:about|around|roughly|approximately|approx\.?|circa|ca\.?|nearly|almost|maybe|` +
 		`exactly|[~≈=]) ?)+`)
 	// quantity matches a number, an optional separator with a denominator, an optional k for thousands, and the unit.
-	quantity = regexp.MustCompile(`^(` + digits + `)(?: ?(/|in|of|out of) ?(` + digits + `))?(k\b)? ?(.*)$`)
+	quantity = lazyre.New(`^(` + digits + `)(?: ?(/|in|of|out of) ?(` + digits + `))?(k\b)? ?(.*)$`)
 	// grouped matches a number with thousands separators. Its groups are the whole part and the decimals.
-	grouped = regexp.MustCompile(`^([-+]?[1-9]\d{0,2}(?:(?:,\d{3})+|(?:\.\d{3})+|(?:['_ ]\d{3})+))([.,]\d+)?$`)
+	grouped = lazyre.New(`^([-+]?[1-9]\d{0,2}(?:(?:,\d{3})+|(?:\.\d{3})+|(?:['_ ]\d{3})+))([.,]\d+)?$`)
 )
 
 // named are the numbers that people write as words or signs.

@@ -1,12 +1,12 @@
 package answer
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // scale is a unit that can be converted to others of its dimension.
@@ -35,11 +35,11 @@ var scales = func() map[string]scale {
 
 var (
 	// rate matches what is counted, and the time in which it is counted.
-	rate = regexp.MustCompile(`^(.*?) ?(?:/ ?|\b(?:per|a|an|each|every) )(\pL+)$`)
+	rate = lazyre.New(`^(.*?) ?(?:/ ?|\b(?:per|a|an|each|every) )(\pL+)$`)
 	// remark matches a unit, and what follows it in "50 % of the requests" and "3 times as many".
-	remark = regexp.MustCompile(`^(?:(.*?) )?(of|as) (\D*)$`)
+	remark = lazyre.New(`^(?:(.*?) )?(of|as) (\D*)$`)
 	// oneOf matches the unit in "half of a second".
-	oneOf = regexp.MustCompile(`^(?:of )?(?:a|an|one) (\pL+)$`)
+	oneOf = lazyre.New(`^(?:of )?(?:a|an|one) (\pL+)$`)
 )
 
 // fillers are the words that a remark can have besides those of the question.

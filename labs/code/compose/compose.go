@@ -19,7 +19,6 @@ import (
 	"io"
 	"io/fs"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -32,6 +31,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/diag"
 	"github.com/ddsctl/ddsctl/labs/code/internal/yamlsize"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/runtime/plan"
@@ -237,11 +237,11 @@ func (l *loading) load(ctx context.Context, details types.ConfigDetails) (*types
 }
 
 var (
-	validating = regexp.MustCompile(`^validating [^\n]*?\.ya?ml: `)
-	ofService  = regexp.MustCompile(`service "?([\w.-]+)|cycle detected: ([\w.-]+)`)
-	undefined  = regexp.MustCompile(`undefined (?:volume|network|service|config|secret) "?([^":\s]+)`)
-	badPort    = regexp.MustCompile(`invalid \w*[pP]ort\w*: (\S+)`)
-	inBrackets = regexp.MustCompile(`'(\w+)\[([^]]+)\]`)
+	validating = lazyre.New(`^validating [^\n]*?\.ya?ml: `)
+	ofService  = lazyre.New(`service "?([\w.-]+)|cycle detected: ([\w.-]+)`)
+	undefined  = lazyre.New(`undefined (?:volume|network|service|config|secret) "?([^":\s]+)`)
+	badPort    = lazyre.New(`invalid \w*[pP]ort\w*: (\S+)`)
+	inBrackets = lazyre.New(`'(\w+)\[([^]]+)\]`)
 )
 
 // placed adds the line to an error of compose-go, which contains only the key, or the names of a service and of what it

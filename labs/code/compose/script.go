@@ -3,11 +3,12 @@ package compose
 import (
 	"bytes"
 	"path/filepath"
-	"regexp"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // shebang matches the first line of a script for sh, bash and their kin.
-var shebang = regexp.MustCompile(`^#![^\n]*[/ ](ba|da|a|k|z)?sh\b`)
+var shebang = lazyre.New(`^#![^\n]*[/ ](ba|da|a|k|z)?sh\b`)
 
 func isShellScript(name string, text []byte) bool {
 	return filepath.Ext(name) == ".sh" || shebang.Match(text)

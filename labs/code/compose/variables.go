@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -15,6 +14,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
@@ -34,7 +34,7 @@ func inName(r rune) bool {
 	return r == '_' || r >= '0' && r <= '9' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z'
 }
 
-var withDefault = regexp.MustCompile(`\$\{\w+:?[-+?]`)
+var withDefault = lazyre.New(`\$\{\w+:?[-+?]`)
 
 // checkDefaults limits the variables with a default. For each of them, compose-go reads the rest of the line again.
 func checkDefaults(text string) error {
@@ -51,7 +51,7 @@ func checkDefaults(text string) error {
 }
 
 // bareReturn matches a carriage return that ends a line by itself.
-var bareReturn = regexp.MustCompile(`\r[^\r\n]`)
+var bareReturn = lazyre.New(`\r[^\r\n]`)
 
 // variableFile returns the contents of a file with variables or labels, or nil if it does not exist.
 func (l *loading) variableFile(name string) ([]byte, error) {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +15,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/code/diag"
 	"github.com/ddsctl/ddsctl/labs/code/internal/yamlsize"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/spelling"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
@@ -51,8 +51,8 @@ func newSurface() *surface {
 	for _, key := range Keys() {
 		s.keys[key.Path] = key
 		parent, name := "", key.Path
-		if i := strings.LastIndex(key.Path, "."); i >= 0 {
-			parent, name = key.Path[:i], key.Path[i+1:]
+		if before, after, found := strings.CutLast(key.Path, "."); found {
+			parent, name = before, after
 		}
 		s.inside[parent] = append(s.inside[parent], name)
 		if above, named := strings.CutSuffix(parent, ".*"); named {
@@ -259,7 +259,7 @@ func (w *walker) mounts(item *yaml.Node, pattern, path string) {
 // others.
 const maxRange = 1000
 
-var portRange = regexp.MustCompile(`(\d{1,5})-(\d{1,5})`)
+var portRange = lazyre.New(`(\d{1,5})-(\d{1,5})`)
 
 func (w *walker) ports(node *yaml.Node, pattern, path string) {
 	if pattern != "services.*.ports" || w.trust {

@@ -3,9 +3,10 @@ package diag
 import (
 	"fmt"
 	"iter"
-	"regexp"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file finds characters that look like a space, or like nothing, but are text to YAML. They come with text that
@@ -14,9 +15,9 @@ import (
 const odd = `[\x{a0}\x{ad}\x{1680}\x{180e}\x{2000}-\x{200f}\x{202f}\x{205f}\x{2060}\x{3000}\x{feff}]`
 
 var (
-	anywhere = regexp.MustCompile(odd)
+	anywhere = lazyre.New(odd)
 	// In the indentation, after a dash, in a key, after its colon, or at the end of its value.
-	misplaced = regexp.MustCompile(`^[ \t-]*(?:[\w.-]+: *(?:[^\s#'"]*)?)?(` + odd + `)(?:\s*$)|` +
+	misplaced = lazyre.New(`^[ \t-]*(?:[\w.-]+: *(?:[^\s#'"]*)?)?(` + odd + `)(?:\s*$)|` +
 		`^[ \t-]*(?:[\w.-]+: *)?(` + odd + `)|^[ \t-]*[\w.-]+(` + odd + `)[\w.-]*:(?:\s|$)`)
 )
 

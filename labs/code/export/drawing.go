@@ -3,11 +3,11 @@ package export
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/draw/layout"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // arrow returns the ends of a link in the direction of the work, and the text on its arrow.
@@ -61,7 +61,7 @@ func mermaid(g Graph) string {
 
 // mermaidMarkup matches what would end a text in Mermaid, or be read as HTML, Markdown, a formula, an icon, a directive
 // or an escape sequence.
-var mermaidMarkup = regexp.MustCompile(`[&"<>#\x60*~$[\]\\\p{Cc}\p{Zl}\p{Zp}]|%%+|\b_+|_+\b|:fa-|^ *(?:[-+]|\d+[.)])(?: |$)`)
+var mermaidMarkup = lazyre.New(`[&"<>#\x60*~$[\]\\\p{Cc}\p{Zl}\p{Zp}]|%%+|\b_+|_+\b|:fa-|^ *(?:[-+]|\d+[.)])(?: |$)`)
 
 // mermaidText replaces markup with entity codes.
 func mermaidText(text string) string {

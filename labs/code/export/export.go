@@ -99,8 +99,8 @@ func GraphOf(lab *labs.Lab) Graph {
 	services := lab.Project.ServiceNames()
 	isService := func(name string) bool { _, ok := lab.Project.Services[name]; return ok }
 	end := func(name string) string {
-		if i := strings.LastIndexByte(name, '-'); i > 0 && !isService(name) && isService(name[:i]) {
-			return name[:i]
+		if service, _, _ := strings.CutLast(name, "-"); !isService(name) && isService(service) {
+			return service
 		}
 		return name
 	}

@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"maps"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/images"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/runtime/kube"
 	"github.com/ddsctl/ddsctl/runtime/supply"
@@ -79,7 +79,7 @@ func (o *ownImages) protectBuild(service string, build types.BuildConfig) *types
 }
 
 // platformFlag matches the flag of FROM that chooses a platform.
-var platformFlag = regexp.MustCompile(`--platform=\S+`)
+var platformFlag = lazyre.New(`--platform=\S+`)
 
 // basesOf returns the images that a Dockerfile uses, in any stage and for any platform.
 func basesOf(build types.BuildConfig) ([]string, error) {

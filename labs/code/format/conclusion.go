@@ -2,10 +2,11 @@ package format
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // The names of the figures on the card of a numeric question, or of a task with a result.
@@ -17,7 +18,7 @@ const (
 // Premise is an entry of a step's conclusion_if. Left names a figure of the card, and Right another one or a number.
 type Premise struct{ Left, Operator, Right string }
 
-var premiseParts = regexp.MustCompile(`^(.+) (<|<=|==|>=|>) (.+)$`)
+var premiseParts = lazyre.New(`^(.+) (<|<=|==|>=|>) (.+)$`)
 
 // ParsePremise reads a comparison such as "lost == 0".
 func ParsePremise(text string) (Premise, error) {

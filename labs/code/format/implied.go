@@ -1,8 +1,9 @@
 package format
 
 import (
-	"regexp"
 	"slices"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file supplies the declarations of experiments that were written before the key may existed. Those versions of
@@ -11,7 +12,7 @@ import (
 const all = "*"
 
 // value matches the metric of a value, and the workload that it is limited to.
-var value = regexp.MustCompile(`^\s*(?:\w+\s*\(\s*)?(\w+)(?:.*\bworkload\s*=\s*["']?([\w.-]+))?`)
+var value = lazyre.New(`^\s*(?:\w+\s*\(\s*)?(\w+)(?:.*\bworkload\s*=\s*["']?([\w.-]+))?`)
 
 // SupplyImplied adds the permissions that follow from the figures of an experiment, unless it declares anything itself.
 func SupplyImplied(e *Experiment) {

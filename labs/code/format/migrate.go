@@ -2,13 +2,13 @@ package format
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 
 	"github.com/goccy/go-yaml"
 
 	"github.com/ddsctl/ddsctl/labs/code/diag"
 	"github.com/ddsctl/ddsctl/labs/code/strict"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
@@ -70,7 +70,7 @@ func withVersion(text string) string {
 	return text
 }
 
-var versionLine = regexp.MustCompile(`^version:[ \t]*([0-9]+)[ \t]*(#.*)?$`)
+var versionLine = lazyre.New(`^version:[ \t]*([0-9]+)[ \t]*(#.*)?$`)
 
 // tooNew returns a problem if the file has a version that this package does not support yet. Other problems do not
 // matter then.

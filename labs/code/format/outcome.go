@@ -2,7 +2,6 @@ package format
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -10,6 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/series"
 	"github.com/ddsctl/ddsctl/labs/code/strict"
 	"github.com/ddsctl/ddsctl/labs/code/workload"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Outcome is what the users of a lab want. Failed and slow requests always count.
@@ -56,9 +56,9 @@ type OutcomeMetric struct {
 }
 
 var (
-	function = regexp.MustCompile(`^\s*(\w+)\((.*)\)\s*$`)
+	function = lazyre.New(`^\s*(\w+)\((.*)\)\s*$`)
 	// Placeholder matches what is replaced in the words of an OutcomeFigure.
-	Placeholder = regexp.MustCompile(`\{[^{}]*\}`)
+	Placeholder = lazyre.New(`\{[^{}]*\}`)
 )
 
 // ParseOutcomeMetric reads the value or the total of an OutcomeFigure.

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,6 +16,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/code/strict"
 	"github.com/ddsctl/ddsctl/labs/code/workload"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Personal is the form that a question about a number has in a personal assignment. Its texts and values can contain a
@@ -172,7 +172,7 @@ func (p *Personal) Samples() []map[string]string {
 }
 
 // placeholder matches a parameter in a text, with an optional factor and an optional offset.
-var placeholder = regexp.MustCompile(
+var placeholder = lazyre.New(
 	`\{\{ *([a-z][a-z0-9_]*) *(?:\* *([0-9]+(?:\.[0-9]+)?) *)?(?:([+-]) *([0-9]+(?:\.[0-9]+)?) *)?\}\}`)
 
 // filler replaces placeholders, and keeps the first error.

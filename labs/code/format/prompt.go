@@ -2,11 +2,11 @@ package format
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/code/strict"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Tool is a program in a node that the prompt of a lesson runs by its name.
@@ -29,7 +29,7 @@ type Typed struct {
 	Claim string `json:"claim" yaml:"claim" jsonschema:"required,minLength=1"`
 }
 
-var toolName = regexp.MustCompile(`^[a-z][a-z0-9_-]*$`)
+var toolName = lazyre.New(`^[a-z][a-z0-9_-]*$`)
 
 func (c *check) tools(tools map[string]Tool) {
 	for _, name := range slices.Sorted(maps.Keys(tools)) {

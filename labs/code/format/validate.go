@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/diag"
 	"github.com/ddsctl/ddsctl/labs/code/strict"
 	"github.com/ddsctl/ddsctl/labs/code/workload"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/paths"
 	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/ready"
@@ -171,7 +172,7 @@ func (c *check) variant(at, name string, v Variant) {
 	c.views(strict.Join(at, "views"), v.Views)
 }
 
-var variantName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]*$`)
+var variantName = lazyre.New(`^[a-z0-9][a-z0-9-]*$`)
 
 // file checks that a name refers to a file in the lab's folder.
 func (c *check) file(at, name string) {

@@ -1,9 +1,10 @@
 package guidetext
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file recognizes what the command lines of guides do, and which of them a lesson need not show in full. It errs
@@ -11,10 +12,10 @@ import (
 
 var (
 	// confirming matches a command that only prints what it was told to do, such as a table with the new fault.
-	confirming = regexp.MustCompile(
+	confirming = lazyre.New(
 		`^(sleep|ddsctl (fault (inject|heal)|traffic (set|start|stop)|lab (up|down|apply|scale))) [^|&]*$`)
-	tidying  = regexp.MustCompile(`^ddsctl (traffic set .*--(pause|resume)|fault heal --all)$`)
-	changing = regexp.MustCompile(`ddsctl (traffic set|lab (up|apply|scale)) `)
+	tidying  = lazyre.New(`^ddsctl (traffic set .*--(pause|resume)|fault heal --all)$`)
+	changing = lazyre.New(`ddsctl (traffic set|lab (up|apply|scale)) `)
 )
 
 // DiscardsOutput reports whether a line throws the output of its last command away.
@@ -54,7 +55,7 @@ func TrimChores(lines []string) []string {
 }
 
 // consistsOf reports whether each command of a line is of a kind, or discards its output.
-func consistsOf(line string, kind *regexp.Regexp) bool {
+func consistsOf(line string, kind *lazyre.Regexp) bool {
 	return !slices.ContainsFunc(strings.Split(line, "; "), func(command string) bool {
 		return !kind.MatchString(command) && !DiscardsOutput(command)
 	})

@@ -3,9 +3,10 @@ package guidetext
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file fills the code blocks of a guide from the files that they quote. Such a block follows the name of its file,
@@ -28,7 +29,7 @@ type Excerpt struct {
 const quoted = `"(?:[^"\\\n]|\\.)+"`
 
 // block matches the introduction with the file's name, the selection with from and to, and the code.
-var block = regexp.MustCompile("(?m)^(`([^`\n]+)`:\n+```[\\w-]+)" +
+var block = lazyre.New("(?m)^(`([^`\n]+)`:\n+```[\\w-]+)" +
 	"( from=(" + quoted + ")(?: to=(" + quoted + "))?) *\n((?s:.*?))^```$")
 
 // FillExcerpts returns a guide in which each excerpt has the code that the function returns for it.
@@ -104,8 +105,8 @@ func linesWith(lines []string, quotedText string) (found []int) {
 }
 
 var (
-	preamble = regexp.MustCompile(`^\s*(//|#|--|@)`) // a comment or a decorator
-	closing  = regexp.MustCompile(`^\s*([})\]]|</|(done|fi|esac|else|elif|except|finally)\b)`)
+	preamble = lazyre.New(`^\s*(//|#|--|@)`) // a comment or a decorator
+	closing  = lazyre.New(`^\s*([})\]]|</|(done|fi|esac|else|elif|except|finally)\b)`)
 )
 
 // blockLength counts the leading comments, the line that they describe, and the lines that belong to that one.

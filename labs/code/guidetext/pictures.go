@@ -1,14 +1,15 @@
 package guidetext
 
 import (
-	"regexp"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 var (
-	comment = regexp.MustCompile(`(?m)^<!--.*-->\n\n`)
-	picture = regexp.MustCompile(`!\[([^\]]*)\]\([^)]*\)\n*`)
-	link    = regexp.MustCompile(`\[([^\]]*)\]\([^)]*\)`)
+	comment = lazyre.New(`(?m)^<!--.*-->\n\n`)
+	picture = lazyre.New(`!\[([^\]]*)\]\([^)]*\)\n*`)
+	link    = lazyre.New(`\[([^\]]*)\]\([^)]*\)`)
 )
 
 // WithPicturesInWords returns a guide for a terminal. In its Pattern section, each picture becomes a paragraph with

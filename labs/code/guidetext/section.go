@@ -1,9 +1,10 @@
 package guidetext
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file divides a lab's guide at its headings of the second level, for the lesson and for the web site.
@@ -78,7 +79,7 @@ func Without(guide string, kind SectionKind) string {
 }
 
 // english matches a heading in English. The word do is also Portuguese, Polish and Czech.
-var english = regexp.MustCompile(`(?i)\b(predict|watch|why)\b|^## do\s*$`)
+var english = lazyre.New(`(?i)\b(predict|watch|why)\b|^## do\s*$`)
 
 // byPosition sets the kinds of sections whose headings are in another language. Two are Do and Why, and four or more
 // begin with Predict, Do and Watch.

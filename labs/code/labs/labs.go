@@ -16,7 +16,6 @@ import (
 	"net/netip"
 	"os"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -29,6 +28,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/internal/labfile"
 	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
@@ -158,7 +158,7 @@ func isFile(files fs.FS, name, file string) bool {
 }
 
 // codeSpan matches code in Markdown, such as `compose.yaml`.
-var codeSpan = regexp.MustCompile("`([^`\\s]+)`")
+var codeSpan = lazyre.New("`([^`\\s]+)`")
 
 // FilesIn returns the files of the lab's folder that a Markdown text mentions as code, without those that File refuses.
 func (l *Lab) FilesIn(text string) []string {

@@ -2,12 +2,12 @@ package labs
 
 import (
 	"io/fs"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/images"
 	"github.com/ddsctl/ddsctl/labs/code/internal/labfile"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file finds the manifests that a lab has for kubectl. ddsctl itself never applies them.
@@ -37,7 +37,7 @@ func manifestsOf(files fs.FS) []string {
 }
 
 // imageKey matches the image of a container in block style.
-var imageKey = regexp.MustCompile(`(?m)^[ -]*image: +["']?([^\s"']+)`)
+var imageKey = lazyre.New(`(?m)^[ -]*image: +["']?([^\s"']+)`)
 
 // ManifestImages returns the images of ddsctl that the lab's manifests name, sorted.
 func (l *Lab) ManifestImages() ([]string, error) {

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/code/workload"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/spelling"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -34,9 +34,9 @@ const client = "client"
 
 var (
 	// between separates the nodes in the target of a fault, such as a->b or a,b|c.
-	between = regexp.MustCompile(`<->|->|[,|]`)
+	between = lazyre.New(`<->|->|[,|]`)
 	// label matches a label that has a name as its value, in an expectation or a series.
-	label = regexp.MustCompile(`[{,]\s*(workload|node|service|from|to|from_service|to_service)\s*!?=([^,}]*)`)
+	label = lazyre.New(`[{,]\s*(workload|node|service|from|to|from_service|to_service)\s*!?=([^,}]*)`)
 )
 
 // Check returns the mistakes in some uses. It leaves it to others to report a text that cannot be parsed.
@@ -184,7 +184,7 @@ func (u Use) matching(known []string, what, pattern string) []Mistake {
 	return []Mistake{{u, pattern, fmt.Sprintf("no %s of the lab matches %q", what, pattern)}}
 }
 
-var replicaNumber = regexp.MustCompile(`-[1-9]\d*$`)
+var replicaNumber = lazyre.New(`-[1-9]\d*$`)
 
 // IsReplica reports whether a name is that of a node at some scale of its service.
 func (k Known) IsReplica(name string) bool {

@@ -3,10 +3,11 @@ package series
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Bound is a comparison with a number, such as "> 5%".
@@ -17,7 +18,7 @@ type Bound struct {
 	Limit float64
 }
 
-var boundSyntax = regexp.MustCompile(`^\s*([<>]=?|[=!]=)\s*(\S+?)\s*(%?)\s*$`)
+var boundSyntax = lazyre.New(`^\s*([<>]=?|[=!]=)\s*(\S+?)\s*(%?)\s*$`)
 
 // ParseBound reads a comparison with a number, a percentage or a duration.
 func ParseBound(text string) (Bound, error) {

@@ -2,13 +2,13 @@ package series
 
 import (
 	"errors"
-	"regexp"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
 // arithmetic matches a metric with its filters, an operator between spaces, and the rest of a query.
-var arithmetic = regexp.MustCompile(`^\s*([^\s{}<>=!]+\s*(?:\{.*?\})?)\s+([-+*/])\s+(.+)$`)
+var arithmetic = lazyre.New(`^\s*([^\s{}<>=!]+\s*(?:\{.*?\})?)\s+([-+*/])\s+(.+)$`)
 
 // difference returns a query with one number: the sum of the left side, minus that of the right one. If a side was not
 // measured, it has no number. A comparison after the right side applies to the result.

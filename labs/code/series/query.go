@@ -16,6 +16,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/spelling"
 )
 
@@ -39,9 +40,9 @@ type Filter struct {
 }
 
 var (
-	querySyntax    = regexp.MustCompile(`^([^\s{}<>=!]+)\s*(?:\{(.*)\})?\s*(?:([<>]=?|[=!]=)\s*(\S+))?$`)
-	filterSyntax   = regexp.MustCompile(`^\s*(\w+)\s*(!?=)\s*(\S.*?)\s*$`)
-	templateSyntax = regexp.MustCompile(`\{(\w*)\}`)
+	querySyntax    = lazyre.New(`^([^\s{}<>=!]+)\s*(?:\{(.*)\})?\s*(?:([<>]=?|[=!]=)\s*(\S+))?$`)
+	filterSyntax   = lazyre.New(`^\s*(\w+)\s*(!?=)\s*(\S.*?)\s*$`)
+	templateSyntax = lazyre.New(`\{(\w*)\}`)
 )
 
 // Parse reads a query such as `answered{workload=shop, by=HIT|MISS}`, `stat:holds > 0` or `stat:sent - stat:done`.

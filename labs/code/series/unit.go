@@ -1,6 +1,8 @@
 package series
 
-import "regexp"
+import (
+	"github.com/ddsctl/ddsctl/lib/lazyre"
+)
 
 // multiples are the units that authors write for a metric in seconds or bytes.
 var multiples = map[string]struct {
@@ -14,10 +16,10 @@ var multiples = map[string]struct {
 }
 
 // measuredIn matches the values that are known to have a base unit. Prometheus' names end with theirs.
-var measuredIn = map[string]*regexp.Regexp{
-	"s":   regexp.MustCompile(`^\s*(p50|p99|stat:\w+_seconds)\b`),
-	"B":   regexp.MustCompile(`^\s*(memory|stat:\w+_bytes)\b`),
-	"B/s": regexp.MustCompile(`^\s*bytes\b`),
+var measuredIn = map[string]*lazyre.Regexp{
+	"s":   lazyre.New(`^\s*(p50|p99|stat:\w+_seconds)\b`),
+	"B":   lazyre.New(`^\s*(memory|stat:\w+_bytes)\b`),
+	"B/s": lazyre.New(`^\s*bytes\b`),
 }
 
 // BaseUnit returns the unit in which a value is measured, and the size of the declared unit in it.

@@ -392,8 +392,8 @@ func Join(path, key string) string {
 
 // Last returns the last word of a path, for messages.
 func Last(path string) string {
-	if i := strings.LastIndex(path, "."); i >= 0 {
-		path = path[i+1:]
+	if _, key, found := strings.CutLast(path, "."); found {
+		path = key
 	}
 	if path == "" {
 		return "the file"

@@ -9,13 +9,13 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"golang.org/x/net/http/httpguts"
 
 	"github.com/ddsctl/ddsctl/lib/braces"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
@@ -46,7 +46,7 @@ func Pack(specs []Spec) []Packed {
 
 // variable matches ${NAME}, and $${NAME}, which stands for that text. Names are in upper case, because ${number} is a
 // dollar sign and a placeholder.
-var variable = regexp.MustCompile(`\$?\$\{[A-Z_][A-Z0-9_]*\}`)
+var variable = lazyre.New(`\$?\$\{[A-Z_][A-Z0-9_]*\}`)
 
 // Verbatim returns a text in which nothing is taken for an environment variable.
 func Verbatim(text string) string {

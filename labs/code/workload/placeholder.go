@@ -2,11 +2,11 @@ package workload
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/braces"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/spelling"
 )
 
@@ -14,11 +14,11 @@ import (
 const uuid = "uuid"
 
 var (
-	braced     = regexp.MustCompile(`\{[A-Za-z_][A-Za-z0-9_]*\}`)
-	identifier = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)
+	braced     = lazyre.New(`\{[A-Za-z_][A-Za-z0-9_]*\}`)
+	identifier = lazyre.New(`^[A-Za-z_][A-Za-z0-9_]*$`)
 	filled     = braces.Filled
 	// queryField matches the start of a field with a query, whose language may have braces of its own.
-	queryField = regexp.MustCompile(`("query"\s*:\s*"|\bquery=)$`)
+	queryField = lazyre.New(`("query"\s*:\s*"|\bquery=)$`)
 )
 
 // JSONBody reports whether the body is a JSON object or array after its placeholders are replaced.

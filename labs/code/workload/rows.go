@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -13,11 +12,12 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/ddsctl/ddsctl/lib/braces"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // inBraces matches what can be a heading in braces.
-var inBraces = regexp.MustCompile(`\{[^{}"\n]+\}`)
+var inBraces = lazyre.New(`\{[^{}"\n]+\}`)
 
 // withRows returns the Spec with the text of its CSV file.
 func (s Spec) withRows(file []byte) (Spec, error) {

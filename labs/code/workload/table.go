@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
@@ -142,7 +142,7 @@ func columnNames(headings []string) []string {
 	return names
 }
 
-var punctuation = regexp.MustCompile(`[^\pL\pN]+`)
+var punctuation = lazyre.New(`[^\pL\pN]+`)
 
 // spelled returns a heading without accents and with _ between its words, or "" if that is not a valid name.
 func spelled(heading string) string {

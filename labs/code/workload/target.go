@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"net"
 	"net/url"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/invopop/jsonschema"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/redact"
 )
 
@@ -131,7 +131,7 @@ func ParseTarget(text string) (Target, error) {
 }
 
 // inPathToEscape matches a character that a path cannot contain, or else a word in single or double braces.
-var inPathToEscape = regexp.MustCompile(`\{\{\w+\}\}|` + braced.String() + `|[^\w%/.~!$&'()*+,;=:@\[\]-]`)
+var inPathToEscape = lazyre.New(`\{\{\w+\}\}|` + braced.String() + `|[^\w%/.~!$&'()*+,;=:@\[\]-]`)
 
 // escapePath escapes the characters that a path cannot contain. Escapes that it has already and placeholders stay.
 func escapePath(path string) string {

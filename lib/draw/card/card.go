@@ -3,13 +3,13 @@
 package card
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/chart"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/lib/wordwrap"
 )
@@ -112,7 +112,7 @@ func Number(kind Kind, label string, value float64, unit string) Bar {
 }
 
 // countedNoun matches the plural in a unit such as "slow requests" or "files per second", but no symbol such as ms.
-var countedNoun = regexp.MustCompile(`^(.*?)([a-z]{3,}s)( per .*)?$`)
+var countedNoun = lazyre.New(`^(.*?)([a-z]{3,}s)( per .*)?$`)
 
 func singular(unit string) string {
 	parts := countedNoun.FindStringSubmatch(unit)

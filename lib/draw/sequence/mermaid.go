@@ -4,8 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"regexp"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 var mermaidArrows = [...]string{request: "->>", response: "-->>", failure: "-->>", silence: "--x"}
@@ -34,7 +35,7 @@ func (d Diagram) Mermaid(w io.Writer) error {
 }
 
 // mermaidMarkup matches the ASCII characters that are not known to be plain text in a sequence diagram.
-var mermaidMarkup = regexp.MustCompile(`[^0-9A-Za-z ./(),_\-\x{80}-\x{10ffff}]`)
+var mermaidMarkup = lazyre.New(`[^0-9A-Za-z ./(),_\-\x{80}-\x{10ffff}]`)
 
 // mermaidText replaces markup with entity codes.
 func mermaidText(text string) string {

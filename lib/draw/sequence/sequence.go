@@ -7,11 +7,11 @@ package sequence
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 )
 
@@ -71,7 +71,7 @@ type plan struct {
 // maxColumns is the number of columns above which Fold joins replicas.
 const maxColumns = 9
 
-var replicaNumber = regexp.MustCompile(`-[0-9]+$`)
+var replicaNumber = lazyre.New(`-[0-9]+$`)
 
 // columns returns the names of the columns in the order of their first calls, and the column of each node. Replicas
 // stand together in the order of their numbers.

@@ -3,12 +3,12 @@ package docker
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"runtime"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -42,7 +42,7 @@ func (c *Client) within(ctx context.Context, limit time.Duration) (asking contex
 }
 
 // emptyFailure matches the SDK's error for a response without a body, and captures its status.
-var emptyFailure = regexp.MustCompile(`request returned (\d{3}[\w ]*?) for API route`)
+var emptyFailure = lazyre.New(`request returned (\d{3}[\w ]*?) for API route`)
 
 // notFromAnEngine reports whether err describes a response that no engine sends. Docker Desktop keeps its socket open
 // while its engine is starting or has stopped, and responds with an empty server error.

@@ -12,7 +12,6 @@ import (
 	"net"
 	"net/url"
 	"os"
-	"regexp"
 	"runtime"
 	"strings"
 	"sync"
@@ -23,6 +22,7 @@ import (
 	"github.com/moby/moby/client"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
@@ -177,11 +177,11 @@ func (c *Client) wrap(err error, format string, args ...any) error {
 }
 
 // lostTask matches dockerd's error for a container whose shim has survived a dockerd that was killed while it started the container.
-var lostTask = regexp.MustCompile(`\btask [0-9a-f]{64}: already exists`)
+var lostTask = lazyre.New(`\btask [0-9a-f]{64}: already exists`)
 
 // noController matches the errors of Docker and of Podman's crun for a limit that they cannot set. Many systems let
 // users limit memory, but not processor time.
-var noController = regexp.MustCompile(`NanoCPUs can not be set|controller .\w+. is not available`)
+var noController = lazyre.New(`NanoCPUs can not be set|controller .\w+. is not available`)
 
 // podmanConflict reports whether err is a conflict that Podman reports as an internal error.
 func podmanConflict(err error) bool {
@@ -222,7 +222,7 @@ func rootCause(err error) error {
 }
 
 // hostPort matches an address with a port, at the start of a word: 127.0.0.1:80, [::]:80, :80, 0.0.0.0:80:172.18.0.2:80/tcp.
-var hostPort = regexp.MustCompile(`(?:^|\s)(?:\[[^\]\s]*\]|[^\s:\[]*):(\d+)`)
+var hostPort = lazyre.New(`(?:^|\s)(?:\[[^\]\s]*\]|[^\s:\[]*):(\d+)`)
 
 // portErrors are the words for a port that is in use. The last two are those of Windows, which also reserves ports.
 var portErrors = []string{

@@ -2,16 +2,17 @@ package docker
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/moby/moby/api/types/blkiodev"
 	"github.com/moby/moby/api/types/container"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // qualifiedDevice matches a device of the Container Device Interface, such as nvidia.com/gpu=all.
-var qualifiedDevice = regexp.MustCompile(`^[[:alnum:]][\w.-]*/[[:alnum:]][\w.-]*=`)
+var qualifiedDevice = lazyre.New(`^[[:alnum:]][\w.-]*/[[:alnum:]][\w.-]*=`)
 
 // resources returns the service's limits. `deploy.resources` applies if the short keys are not set.
 func resources(s types.ServiceConfig) container.Resources {

@@ -15,12 +15,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 
 	"github.com/distribution/reference"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Cluster is what is known about a cluster.
@@ -60,12 +60,12 @@ type Route struct {
 // minikube and k3d exit with 0 even if a node did not get the image. These are the lines that they log in that case.
 // k3d's direct mode returns the error, but it sometimes hangs or fails by itself.
 var (
-	minikubeFailure = regexp.MustCompile(`Failed to load cached images.*|failed pushing to: +\S.*|The image .* unable to add it to cache`)
-	k3dFailure      = regexp.MustCompile(`failed to import images in node.*`)
+	minikubeFailure = lazyre.New(`Failed to load cached images.*|failed pushing to: +\S.*|The image .* unable to add it to cache`)
+	k3dFailure      = lazyre.New(`failed to import images in node.*`)
 )
 
 // sharing matches the contexts of clusters that can run their Pods in the Docker engine of the same product.
-var sharing = regexp.MustCompile(`^(docker-desktop|rancher-desktop|orbstack|colima(-.+)?)$`)
+var sharing = lazyre.New(`^(docker-desktop|rancher-desktop|orbstack|colima(-.+)?)$`)
 
 // To returns the route to a cluster, and false if none is known.
 func To(c Cluster) (Route, bool) {
@@ -104,7 +104,7 @@ func each(list string, send func(Image, context.Context, string) error) func(con
 
 // command returns a route that runs a program with the image's name as its last argument. If failure is not nil and
 // matches the program's output, the program has failed despite its exit code.
-func command(failure *regexp.Regexp, program string, args ...string) Route {
+func command(failure *lazyre.Regexp, program string, args ...string) Route {
 	return Route{Name: program, Program: program, Send: func(ctx context.Context, i Image) error {
 		name, err := i.name()
 		if err != nil {
@@ -123,7 +123,7 @@ func command(failure *regexp.Regexp, program string, args ...string) Route {
 }
 
 // infoLines matches the lines of minikube's log that are not about problems.
-var infoLines = regexp.MustCompile(`(?m)^I\d{4} .*\n`)
+var infoLines = lazyre.New(`(?m)^I\d{4} .*\n`)
 
 // name returns the image's name with a tag. Without a tag, `docker save` would write all versions.
 func (i Image) name() (reference.Named, error) { return reference.ParseDockerRef(i.Ref) }

@@ -4,11 +4,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"runtime/debug"
 	"strings"
 	"sync"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // module is the path of the module that ddsctl is built from.
@@ -68,7 +69,7 @@ const devel = "(devel)"
 // pinned reports whether the version identifies the source that the program was built from.
 func (s Self) pinned() bool { return s.Version != devel && !strings.Contains(s.Version, "+dirty") }
 
-var pseudo = regexp.MustCompile(`[.-]\d{14}-[0-9a-f]{12}$`)
+var pseudo = lazyre.New(`[.-]\d{14}-[0-9a-f]{12}$`)
 
 // released reports whether the version is a tagged release rather than a pseudo-version.
 func (s Self) released() bool {

@@ -3,11 +3,11 @@ package calls
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/draw/sequence"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -73,7 +73,7 @@ func (s *sweeper) diagram(t Try, v Violation, r run) sequence.Diagram {
 }
 
 // grpcPackage matches the package in the name of a gRPC method, such as shop.v1. in shop.v1.Cart/Add.
-var grpcPackage = regexp.MustCompile(`^[\w.]+\.(\w+/)`)
+var grpcPackage = lazyre.New(`^[\w.]+\.(\w+/)`)
 
 func shortName(e telemetry.Exchange) string {
 	if e.Protocol == "grpc" {

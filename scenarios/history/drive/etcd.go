@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"strconv"
 	"sync"
 	"time"
@@ -17,6 +16,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/ddsctl/ddsctl/labs/code/workload"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/scenarios/history"
 )
 
@@ -49,7 +49,7 @@ func openEtcd(target workload.Target, client int, timeout time.Duration) (*etcdS
 func (s *etcdStore) close() { _ = s.client.Close() }
 
 // notConnected matches the errors of a failed connect, of which gRPC keeps only the text. Windows calls it connectex.
-var notConnected = regexp.MustCompile(`connection refused|no route to host|connectex: `)
+var notConnected = lazyre.New(`connection refused|no route to host|connectex: `)
 
 // certain marks errors after which the operation certainly did not happen.
 func (s *etcdStore) certain(err error) error {

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -129,7 +130,7 @@ func withoutScript(err error, command []string) error {
 func Trimmed(raw string) string { return strings.TrimSpace(strings.ToValidUTF8(raw, "?")) }
 
 // timeoutWords are those of Run, of Go, of curl and of Python.
-var timeoutWords = regexp.MustCompile(`(?i)has not ended in time|deadline exceeded|timed out|i/o timeout`)
+var timeoutWords = lazyre.New(`(?i)has not ended in time|deadline exceeded|timed out|i/o timeout`)
 
 // TimedOut reports whether the error or the output of a command says that it has run out of time.
 func TimedOut(message string) bool { return timeoutWords.MatchString(message) }

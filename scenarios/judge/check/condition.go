@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
@@ -17,7 +17,7 @@ import (
 const conditionWindow = time.Second
 
 // durationPart matches the end of a condition such as `errors < 1% for 3s`.
-var durationPart = regexp.MustCompile(`\s+for\s+\S+\s*$`)
+var durationPart = lazyre.New(`\s+for\s+\S+\s*$`)
 
 // When waits until the latest Snapshots meet a condition, such as `errors > 5% for 3s`. What happened before the call
 // counts, too. It returns the errors of Buffer.Await.

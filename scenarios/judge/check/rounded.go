@@ -1,13 +1,13 @@
 package check
 
 import (
-	"regexp"
 	"strconv"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 )
 
-var leadingDecimal = regexp.MustCompile(`^\d+\.\d+`)
+var leadingDecimal = lazyre.New(`^\d+\.\d+`)
 
 // Rounded returns what was measured, rounded like the number of a prediction.
 func Rounded(r Result) string {

@@ -2,13 +2,13 @@ package moment
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/lib/draw/card"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/answeredby"
 )
@@ -41,7 +41,7 @@ func QuestionOf(ex format.Exercise, declared format.LessonStep) *Question {
 }
 
 // sentenceWithQuestionMark matches from the end of the previous sentence or paragraph.
-var sentenceWithQuestionMark = regexp.MustCompile(`(?s)^(?:.*(?:[.?!]\s|\n\n))?(.+?\?)`)
+var sentenceWithQuestionMark = lazyre.New(`(?s)^(?:.*(?:[.?!]\s|\n\n))?(.+?\?)`)
 
 // Asked returns the question of an exercise as a card shows it, or "" if its text has none.
 func Asked(ex format.Exercise, declared format.LessonStep) string {

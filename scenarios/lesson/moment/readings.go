@@ -9,6 +9,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/series"
 	"github.com/ddsctl/ddsctl/lib/draw/card"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 )
 
@@ -61,7 +62,7 @@ func Quote(r format.Reading, output string) (text string, found bool) {
 }
 
 // printedNumber matches a number as commands print it. Some use the decimal comma of the learner's locale.
-var printedNumber = regexp.MustCompile(`^-?\d+([.,]\d+)?$`)
+var printedNumber = lazyre.New(`^-?\d+([.,]\d+)?$`)
 
 func quotedBar(r format.Reading, output string) (bar card.Bar, found bool) {
 	text, found := Quote(r, output)

@@ -1,12 +1,14 @@
 package model
 
-import "regexp"
+import (
+	"github.com/ddsctl/ddsctl/lib/lazyre"
+)
 
 // mechanism is something that decides the responses of a component, and that no model describes.
 type mechanism struct {
 	kind string
 	// setting matches a configuration that turns the mechanism on. If it is nil, the component always has it.
-	setting *regexp.Regexp
+	setting *lazyre.Regexp
 	name    string
 }
 
@@ -26,7 +28,7 @@ var unsimulated = []mechanism{
 }
 
 // directive matches a line of a configuration that begins with one of the words.
-func directive(words string) *regexp.Regexp { return regexp.MustCompile(`(?m)^\s*(?:` + words + `)\s`) }
+func directive(words string) *lazyre.Regexp { return lazyre.New(`(?m)^\s*(?:` + words + `)\s`) }
 
 // lacks returns what the model of a component with these settings leaves out, or "" if nothing is known to be missing.
 func lacks(kind, settings string) string {

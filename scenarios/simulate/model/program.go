@@ -1,15 +1,15 @@
 package model
 
 import (
-	"regexp"
 	"strconv"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/code/workload"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // numericConstant matches a line of Python such as BUDGET = 0.1.
-var numericConstant = regexp.MustCompile(`(?m)^([A-Z_]+) = ([\d.]+)\s*(?:#.*)?$`)
+var numericConstant = lazyre.New(`(?m)^([A-Z_]+) = ([\d.]+)\s*(?:#.*)?$`)
 
 // addPatterns adds the patterns that the Python program of a tier declares with constants, because a simulation cannot
 // run it. The constants have the names of the tier's keys.

@@ -90,14 +90,14 @@ func (c *cluster) open(ctx context.Context, to endpoint, timeout time.Duration) 
 // redirected records a redirection and returns the member that it names. The first MOVED starts to watch the topology,
 // until ctx ends.
 func (c *cluster) redirected(ctx context.Context, from *member, moved *movedError) (*member, error) {
-	colon := strings.LastIndexByte(moved.address, ':') // Redis writes IPv6 addresses without brackets
-	port, err := strconv.ParseUint(moved.address[colon+1:], 10, 16)
-	if colon < 0 || err != nil {
+	host, digits, found := strings.CutLast(moved.address, ":") // Redis writes IPv6 addresses without brackets
+	port, err := strconv.ParseUint(digits, 10, 16)
+	if !found || err != nil {
 		return nil, garbled("a redirection to %.60q", moved.address)
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	to := c.member(from.named(moved.address[:colon], int(port)))
+	to := c.member(from.named(host, int(port)))
 	if !moved.once {
 		c.slots[moved.slot].Store(to)
 		c.known.Store(true)

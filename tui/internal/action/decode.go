@@ -1,12 +1,12 @@
 package action
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/tui/act"
 )
@@ -65,7 +65,7 @@ func decode(p Plain, project string, back Change) Action {
 	return p
 }
 
-var singleQuoted = regexp.MustCompile(`'[^']*'`)
+var singleQuoted = lazyre.New(`'[^']*'`)
 
 // wordsOf returns the arguments of a ddsctl command, and whether a shell leaves them as they are.
 func wordsOf(a act.Act) (words []string, literal bool) {

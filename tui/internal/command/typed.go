@@ -1,12 +1,12 @@
 package command
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/tui/act"
 	"github.com/ddsctl/ddsctl/tui/internal/action"
 	"github.com/ddsctl/ddsctl/tui/internal/keymap"
@@ -137,7 +137,7 @@ func (c *Commands) word(words []string) *Word {
 	return nil
 }
 
-var variantCommand = regexp.MustCompile(`^lab (up|apply) (?:(\S+) )?--variant[ =](\S*)(?: --keep-faults)?$`)
+var variantCommand = lazyre.New(`^lab (up|apply) (?:(\S+) )?--variant[ =](\S*)(?: --keep-faults)?$`)
 
 // variantOf returns the variant to which a command switches the lab on display, if that is all it does.
 func (c *Commands) variantOf(words []string) (string, bool) {

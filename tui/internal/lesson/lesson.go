@@ -16,8 +16,8 @@ import (
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui/internal/feed"
-	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
@@ -26,12 +26,12 @@ type Lesson struct {
 	Step
 
 	Text      pane.Step
-	Place     string          // the lab and its place in a course
-	Workbench *port.Workbench // nil unless the learner writes a program
-	OnCall    bool            // it is an incident
-	Reading   bool            // it is only a text, which q closes without Enter
-	Finished  []string        // activities that have ended since the last prompt
-	Prompt    string          // what the learner can do, or "" while a command runs
+	Place     string                // the lab and its place in a course
+	Workbench *lessonport.Workbench // nil unless the learner writes a program
+	OnCall    bool                  // it is an incident
+	Reading   bool                  // it is only a text, which q closes without Enter
+	Finished  []string              // activities that have ended since the last prompt
+	Prompt    string                // what the learner can do, or "" while a command runs
 	Line      LineEditor
 	Over      bool
 	Err       error
@@ -46,7 +46,7 @@ type Lesson struct {
 // Step is the part of a lesson that begins anew with each step.
 type Step struct {
 	Title    string
-	Subject  port.Subject
+	Subject  lessonport.Subject
 	Begun    time.Time // its view shows nothing earlier
 	Measured Measurement
 	Result   *card.Card // once the step has been judged

@@ -6,13 +6,13 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/tui/internal/port"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
 
 // Measurement follows a figure that the learner has predicted.
 type Measurement struct {
-	*port.Prediction // nil before the first answer
+	*lessonport.Prediction // nil before the first answer
 
 	Begun  bool
 	Live   bool

@@ -21,10 +21,11 @@ import (
 	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/internal/terminal"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
-// page implements port.WorkbenchScreen for the goroutine of a lesson. It sends each change to the dashboard's.
+// page implements lessonport.WorkbenchScreen for the goroutine of a lesson. It sends each change to the dashboard's.
 type page struct {
 	lesson *Lesson
 	ctx    context.Context // of the lesson, whose other methods have none
@@ -192,7 +193,7 @@ func (p *page) Follow(ctx context.Context, project, version string) (err error) 
 	return nil
 }
 
-func (p *page) Predict(prediction port.Prediction) {
+func (p *page) Predict(prediction lessonport.Prediction) {
 	p.tell(func(l *Lesson) { l.Measured.Prediction = &prediction })
 }
 
@@ -230,7 +231,7 @@ func (p *page) Suspend(run func() error) error {
 	}
 }
 
-func (p *page) Present(s port.Subject) { p.tell(func(l *Lesson) { l.Subject = s }) }
+func (p *page) Present(s lessonport.Subject) { p.tell(func(l *Lesson) { l.Subject = s }) }
 
 // Seen returns the Snapshots that the dashboard has of the lab on display, oldest first, without single requests.
 func (p *page) Seen() []telemetry.Snapshot {
@@ -264,7 +265,7 @@ func (p *page) OnCall() {
 	})
 }
 
-func (p *page) Workbench(w *port.Workbench) { p.tell(func(l *Lesson) { l.Workbench = w }) }
+func (p *page) Workbench(w *lessonport.Workbench) { p.tell(func(l *Lesson) { l.Workbench = w }) }
 
 func (p *page) Clear(title string) {
 	p.flush()

@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/tui/internal/feed"
 	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // Stage is the lab on display, as a lesson uses it.
@@ -37,7 +38,7 @@ type Host struct {
 // Player plays the lessons of all labs, or one course.
 type Player struct {
 	// Course is a lesson that starts and chooses its labs itself, or nil.
-	Course port.Lesson
+	Course lessonport.Lesson
 
 	ctx     context.Context
 	home    port.Home
@@ -47,7 +48,7 @@ type Player struct {
 }
 
 // NewPlayer returns a player whose lessons end with the context.
-func NewPlayer(ctx context.Context, course port.Lesson, home port.Home, host Host) *Player {
+func NewPlayer(ctx context.Context, course lessonport.Lesson, home port.Home, host Host) *Player {
 	return &Player{Course: course, ctx: ctx, home: home, host: host, lessons: map[string]*Lesson{}}
 }
 

@@ -2,13 +2,13 @@ package mechanism
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	charted "github.com/ddsctl/ddsctl/tui/history"
 	"github.com/ddsctl/ddsctl/tui/internal/timeline"
@@ -79,7 +79,7 @@ func (v *View) alone(past history) Picture {
 }
 
 // oneNode matches a filter that only names the node that has a metric.
-var oneNode = regexp.MustCompile(`\{node=[\w-]+\}$`)
+var oneNode = lazyre.New(`\{node=[\w-]+\}$`)
 
 // Without returns a history without the rows that would repeat a figure of the lab's outcome, or nil if no row is left.
 // It returns any other view as it is.

@@ -10,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/trylist"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 	"github.com/ddsctl/ddsctl/tui/pane"
 )
 
@@ -76,7 +77,7 @@ type Session struct {
 	Source  Source
 	Logs    Logs
 	Study   Study
-	Lesson  Lesson // nil if the lab has no guide
+	Lesson  lessonport.Lesson // nil if the lab has no guide
 	// About and Code are those of a replay. A running lab has them in its Controls.
 	About string
 	Code  trylist.Code

@@ -9,10 +9,11 @@ import (
 	"io"
 	"maps"
 	"net/http"
-	"regexp"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // Limits of a record that the reader sends.
@@ -21,7 +22,7 @@ const (
 	sendTimeout = 8 * time.Second
 )
 
-var validName = regexp.MustCompile(`^[\pL\pN-]{1,100}$`)
+var validName = lazyre.New(`^[\pL\pN-]{1,100}$`)
 
 // sendNamed sends one record with a name, and responds when it is acknowledged. The body can have more fields.
 func (p *Producer) sendNamed(w http.ResponseWriter, r *http.Request) {

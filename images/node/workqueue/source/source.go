@@ -14,7 +14,6 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -25,6 +24,7 @@ import (
 	"github.com/ddsctl/ddsctl/images/node/internal/readable"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/api"
 	"github.com/ddsctl/ddsctl/lib/atomicfile"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // ErrKnown means that an item with this name already exists. ErrFull means that the maximum number of items is reached.
@@ -33,7 +33,7 @@ var (
 	ErrFull  = errors.New("the source is full")
 )
 
-var names = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$`)
+var names = lazyre.New(`^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$`)
 
 // Source provides items.
 type Source struct {

@@ -4,11 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/spelling"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -102,7 +102,7 @@ func (a Answer) String() string {
 // IsChange reports whether the answer blames a recent change.
 func (a Answer) IsChange() bool { return a.Diagnosis == badChange }
 
-var separators = regexp.MustCompile(`<?->|<-|[\s,'"→↔]+`)
+var separators = lazyre.New(`<?->|<-|[\s,'"→↔]+`)
 
 func names(text string) []string { return strings.Fields(separators.ReplaceAllString(text, " ")) }
 

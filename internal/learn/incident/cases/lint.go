@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/labs/code/namecheck"
 	"github.com/ddsctl/ddsctl/labs/code/strict"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/scenarios/library"
 )
@@ -83,7 +83,7 @@ func (c Case) lint(lab *labs.Lab) error {
 }
 
 // essential matches the keys in which a wrong name is an error. In other keys, it is only a warning.
-var essential = regexp.MustCompile(`(fault|decoy|inject)\[\d+]$|^(changes|proofs).*\.node$|\.(change|message)\.`)
+var essential = lazyre.New(`(fault|decoy|inject)\[\d+]$|^(changes|proofs).*\.node$|\.(change|message)\.`)
 
 // lintNames returns the names that the lab of a case does not have.
 func lintNames(lab *labs.Lab, places *strict.Places, uses []namecheck.Use) (found diag.Problems) {
@@ -98,4 +98,4 @@ func lintNames(lab *labs.Lab, places *strict.Places, uses []namecheck.Use) (foun
 	return found
 }
 
-var isPlain = regexp.MustCompile(`^[\w.-]+$`).MatchString
+var isPlain = lazyre.New(`^[\w.-]+$`).MatchString

@@ -6,7 +6,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -15,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/guidetext"
 	"github.com/ddsctl/ddsctl/lib/activity"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
 	"github.com/ddsctl/ddsctl/scenarios/library"
@@ -113,7 +113,7 @@ func (s Stage) RunAll(ctx context.Context, lines []string, printed io.Writer) er
 	return nil
 }
 
-var scenarioRun = regexp.MustCompile(`ddsctl scenario run ([a-z0-9-]+)`)
+var scenarioRun = lazyre.New(`ddsctl scenario run ([a-z0-9-]+)`)
 
 // Takes implements lesson.Stage.
 func (Stage) Takes(s lesson.Step) time.Duration {

@@ -3,7 +3,6 @@ package perform
 import (
 	"context"
 	"iter"
-	"regexp"
 	"slices"
 	"time"
 
@@ -11,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/shell"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
@@ -85,7 +85,7 @@ func (w *WatchedLab) Arrange(ctx context.Context, s Stage, needs []format.Step) 
 }
 
 // replacesLab matches the commands after which a handle may describe other nodes than those that run.
-var replacesLab = regexp.MustCompile(`ddsctl lab (up|apply|down)\b`)
+var replacesLab = lazyre.New(`ddsctl lab (up|apply|down)\b`)
 
 // StageFor returns the stage that runs the commands of a step. If they only read, the claims are about the lab as it
 // has been since the rehearsal, so that time counts for their window.

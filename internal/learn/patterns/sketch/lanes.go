@@ -2,10 +2,11 @@ package sketch
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // ticks is the length of a lane.
@@ -30,7 +31,7 @@ type span struct {
 
 func (s span) isEvent() bool { return s.from == s.to }
 
-var spanSyntax = regexp.MustCompile(`^([+!~]*)(\d+)(?:-(\d+) \(([^()]+)\))?$`)
+var spanSyntax = lazyre.New(`^([+!~]*)(\d+)(?:-(\d+) \(([^()]+)\))?$`)
 
 // ParseLanes reads lines such as "client: !0, +1-9 (pause), 10". A range of ticks has a note, and a single tick is an
 // event. The marks are those of Parse.

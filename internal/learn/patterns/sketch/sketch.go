@@ -5,9 +5,9 @@ package sketch
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strings"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/wordwrap"
 )
 
@@ -65,7 +65,7 @@ type Value struct {
 	Text  string
 }
 
-var partSyntax = regexp.MustCompile(`^([+!~]*)([a-z][a-z0-9-]*)(?: as ([a-z][a-z0-9-]*))?(?: \(([^()]+)\))?$`)
+var partSyntax = lazyre.New(`^([+!~]*)([a-z][a-z0-9-]*)(?: as ([a-z][a-z0-9-]*))?(?: \(([^()]+)\))?$`)
 
 // Parse reads a system such as "{users > +cache (keeps a copy)} > web-1, !~web-2 as spare (dead)". A ">" separates
 // columns, and a comma their parts. Before a name, + marks the pattern, ! a failing part, and ~ an idle one. Braces

@@ -2,12 +2,12 @@ package answerfile
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/code/diag"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // The functions of this file edit YAML line by line, which keeps the comments and the layout of everything else.
@@ -34,7 +34,7 @@ func replaceValues(file positions, text []byte, values map[string]string) ([]byt
 }
 
 // blockKey matches a line that starts with a key of a mapping in block style.
-var blockKey = regexp.MustCompile(`^[ -]*[a-z]+:`)
+var blockKey = lazyre.New(`^[ -]*[a-z]+:`)
 
 // appendEntry adds a line to the end of the mapping at a path, which must be in block style. Earlier lines keep their
 // numbers.

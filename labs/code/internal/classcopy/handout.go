@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/internal/answerfile"
 	"github.com/ddsctl/ddsctl/labs/code/internal/labfile"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file decides what students get of a lecturer's lab. It is the code behind labs.InitForClass.
@@ -141,7 +142,7 @@ func (h *handout) isSecret(name string) bool {
 }
 
 // causes matches a version of an incidents.yaml.
-var causes = regexp.MustCompile(`(?s)\bcases"?:.*\bfault"?:.*\bcause"?:|\bcases"?:.*\bcause"?:.*\bfault"?:`)
+var causes = lazyre.New(`(?s)\bcases"?:.*\bfault"?:.*\bcause"?:|\bcases"?:.*\bcause"?:.*\bfault"?:`)
 
 // hasAnswers reports whether a file looks like a version of the lab's answers file, lab.yaml or incidents.yaml,
 // whatever its name is.

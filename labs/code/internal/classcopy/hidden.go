@@ -6,12 +6,12 @@ import (
 	"io/fs"
 	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/dotenv"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
@@ -30,11 +30,11 @@ type HiddenNeeds struct {
 }
 
 var (
-	composeComment  = regexp.MustCompile(`(?m)(^|\s)#.*$`)
-	pathLike        = regexp.MustCompile(`[\w./-]+`)
-	word            = regexp.MustCompile(`\w+`)
-	composeVariable = regexp.MustCompile(`\$\{?(\w+)`)
-	copying         = regexp.MustCompile(`(?mi)^\s*(COPY|ADD)\s.*$`)
+	composeComment  = lazyre.New(`(?m)(^|\s)#.*$`)
+	pathLike        = lazyre.New(`[\w./-]+`)
+	word            = lazyre.New(`\w+`)
+	composeVariable = lazyre.New(`\$\{?(\w+)`)
+	copying         = lazyre.New(`(?mi)^\s*(COPY|ADD)\s.*$`)
 )
 
 // NeededHidden reads the YAML files and Dockerfiles of a lab, except those that skip selects.

@@ -3,24 +3,24 @@ package classcopy
 import (
 	"io/fs"
 	"path"
-	"regexp"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/code/internal/labfile"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // These patterns match names in lower case.
 var (
 	// standardName matches what a lab contains without referring to it.
-	standardName = regexp.MustCompile(`^((lab|incidents)\.yaml|guide\.md|(docker-)?compose(\.override)?\.ya?ml|` +
+	standardName = lazyre.New(`^((lab|incidents)\.yaml|guide\.md|(docker-)?compose(\.override)?\.ya?ml|` +
 		`implement|starter|(licen[cs]e|copying|notice)(\.\w+)?)$`)
 	// backupName matches what editors and file managers call a backup or a copy.
-	backupName = regexp.MustCompile(`~$|^#.*#$|\.(bak|backup|old|orig|rej|save|swp)(\.\w+)?$|` +
+	backupName = lazyre.New(`~$|^#.*#$|\.(bak|backup|old|orig|rej|save|swp)(\.\w+)?$|` +
 		`^copy of | \(?copy\)?( \(?\d+\)?)?(\.\w+)?$`)
 	// archiveName matches what people call an earlier state of a file, or a folder for such files.
-	archiveName  = regexp.MustCompile(`(^|[ _-])(old|bak|backups?)\d*(\.\w+)?$|^old[ _-]| \(\d+\)(\.\w+)?$`)
-	solutionName = regexp.MustCompile(`(^|[^a-z])solutions?([^a-z]|$)`)
-	answersName  = regexp.MustCompile(`(^|[^a-z])(answers|incidents)([^a-z]|$)`)
+	archiveName  = lazyre.New(`(^|[ _-])(old|bak|backups?)\d*(\.\w+)?$|^old[ _-]| \(\d+\)(\.\w+)?$`)
+	solutionName = lazyre.New(`(^|[^a-z])solutions?([^a-z]|$)`)
+	answersName  = lazyre.New(`(^|[^a-z])(answers|incidents)([^a-z]|$)`)
 )
 
 // findNeeded reads the standard files of the lab, then those that they refer to, and so on.

@@ -3,9 +3,10 @@ package classcopy
 import (
 	"bytes"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // This file finds out which files the texts of a lab refer to. It knows no file format, so it rather finds too many
@@ -19,12 +20,12 @@ type ReferenceIndex struct {
 }
 
 var (
-	comment = regexp.MustCompile(`(?m)(^|\s)#.*$`)
+	comment = lazyre.New(`(?m)(^|\s)#.*$`)
 	// beforeFolder matches what precedes a path that may have no slash.
-	beforeFolder = regexp.MustCompile(`\b(build|context): +["']?|:-`)
-	thisFolder   = regexp.MustCompile(`(?m)(?:^|[\s"'\[=])(\.\.?|\$\{?PWD\}?)/?(?:$|["':\s,\]}])`)
-	variable     = regexp.MustCompile(`\$\{[^}]*\}|\$\w+`)
-	pattern      = regexp.MustCompile(`[\w.*-]*\*[\w.*-]*\.\w+`)
+	beforeFolder = lazyre.New(`\b(build|context): +["']?|:-`)
+	thisFolder   = lazyre.New(`(?m)(?:^|[\s"'\[=])(\.\.?|\$\{?PWD\}?)/?(?:$|["':\s,\]}])`)
+	variable     = lazyre.New(`\$\{[^}]*\}|\$\w+`)
+	pattern      = lazyre.New(`[\w.*-]*\*[\w.*-]*\.\w+`)
 )
 
 // Add adds the text of a file.

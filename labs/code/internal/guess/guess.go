@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 )
@@ -127,7 +127,7 @@ func Listener(
 	return port, g.scheme(name, port)
 }
 
-var kindWord = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
+var kindWord = lazyre.New(`^[a-z][a-z0-9-]*$`)
 
 func (g *guesser) services() {
 	readers := component.Readers()
@@ -276,10 +276,10 @@ type mention struct {
 }
 
 // namesAccount matches the variables for a database or a login, which are often called like the service that uses them.
-var namesAccount = regexp.MustCompile(`(^|_)(DATABASE|POSTGRES_DB|(DB|DATABASE)_?NAME|USER|USERNAME|PASSWORD)$`)
+var namesAccount = lazyre.New(`(^|_)(DATABASE|POSTGRES_DB|(DB|DATABASE)_?NAME|USER|USERNAME|PASSWORD)$`)
 
 // host matches words that may be hosts, with an optional scheme and port.
-var host = regexp.MustCompile(`([a-z][a-z0-9+.-]*://(?:[^@/\s]*@)?)?([A-Za-z0-9][A-Za-z0-9_.-]*)(?::([0-9]{1,5}))?`)
+var host = lazyre.New(`([a-z][a-z0-9+.-]*://(?:[^@/\s]*@)?)?([A-Za-z0-9][A-Za-z0-9_.-]*)(?::([0-9]{1,5}))?`)
 
 // serviceOf returns the service that has a name: its own name, its container's name, or an alias on a network.
 func (g *guesser) serviceOf(host string) (string, bool) {

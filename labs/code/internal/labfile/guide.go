@@ -3,14 +3,14 @@ package labfile
 import (
 	"fmt"
 	"io/fs"
-	"regexp"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/userfile"
 )
 
 // noBreakSpace matches one after the marker of a heading or a command. On many keyboards of a Mac, # needs the Option
 // key, which also turns the next space into such a one.
-var noBreakSpace = regexp.MustCompile(`(?m)^(#+|\$)\x{a0}`)
+var noBreakSpace = lazyre.New(`(?m)^(#+|\$)\x{a0}`)
 
 // ReadGuide returns the guide of a folder in UTF-8, with a line feed at the end of each line.
 func ReadGuide(files fs.FS) (string, error) {

@@ -8,7 +8,6 @@ import (
 	"io/fs"
 	"maps"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,6 +20,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/internal/labfile"
 	"github.com/ddsctl/ddsctl/labs/code/namecheck"
 	"github.com/ddsctl/ddsctl/labs/code/workload"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/spelling"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
@@ -158,7 +158,7 @@ func (l *linter) answers() {
 	l.controls(answers)
 }
 
-var chapterFolder = regexp.MustCompile(`^ch([0-9]{2})-[a-z0-9-]+$`)
+var chapterFolder = lazyre.New(`^ch([0-9]{2})-[a-z0-9-]+$`)
 
 // chapterOf returns the chapter from the name of a lab's folder: chNN-PATTERN/SLUG.
 func chapterOf(dir string) (int, bool) {

@@ -1,13 +1,13 @@
 package lint
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/code/diag"
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/internal/labfile"
 	"github.com/ddsctl/ddsctl/labs/code/namecheck"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
 // compile checks the syntax of all expectations and faults in a part of lab.yaml, and keeps their names for later.
@@ -66,4 +66,4 @@ func (l *linter) names(variants []Variant) {
 }
 
 // afterTask matches the keys that can be about replicas which the learner has added.
-var afterTask = regexp.MustCompile(`\.(do|edit|moment)\.`)
+var afterTask = lazyre.New(`\.(do|edit|moment)\.`)

@@ -5,17 +5,17 @@ package netem
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/vishvananda/netlink"
 
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
 // deviceNames matches the names of devices created by Lanes.
-var deviceNames = regexp.MustCompile(`^dd[0-9a-f]{8}-[0-9]+$`)
+var deviceNames = lazyre.New(`^dd[0-9a-f]{8}-[0-9]+$`)
 
 // Remnants returns the devices that killed processes have left behind, with their queueing disciplines. It leaves out
 // those of the given projects.

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/ddsctl/ddsctl/tui/internal/lesson"
-	"github.com/ddsctl/ddsctl/tui/internal/port"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 func TestALongUnitDoesNotCutOffTheMeasuredNumber(t *testing.T) {
@@ -15,7 +15,7 @@ func TestALongUnitDoesNotCutOffTheMeasuredNumber(t *testing.T) {
 		"requests/s": "you: 0.4  now: 0.416 requests/s",
 	} {
 		m := lesson.Measurement{Live: true, Points: []lesson.Point{{Value: 0.416}}}
-		m.Prediction = &port.Prediction{Answer: 0.4, Unit: unit}
+		m.Prediction = &lessonport.Prediction{Answer: 0.4, Unit: unit}
 		assert.Equal(t, want, summary(&m))
 	}
 }

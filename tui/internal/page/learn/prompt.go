@@ -5,13 +5,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/tui/internal/lesson"
 	"github.com/ddsctl/ddsctl/tui/internal/overlay"
 	"github.com/ddsctl/ddsctl/tui/internal/page"
@@ -227,7 +227,7 @@ func (p prompt) drawHelpAndQuit(r cell.Region) {
 }
 
 // enterHint matches the part of a prompt that says what Enter does.
-var enterHint = regexp.MustCompile(`Enter: [^,]*`)
+var enterHint = lazyre.New(`Enter: [^,]*`)
 
 // footerWords returns what the learner can do.
 func (p prompt) footerWords() string {

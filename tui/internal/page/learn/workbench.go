@@ -8,14 +8,14 @@ import (
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/tui/internal/lesson"
-	"github.com/ddsctl/ddsctl/tui/internal/port"
 	"github.com/ddsctl/ddsctl/tui/internal/screen"
 	"github.com/ddsctl/ddsctl/tui/internal/styled"
+	"github.com/ddsctl/ddsctl/tui/lessonport"
 )
 
 // passed reports whether the current version has passed all stages, and nothing runs.
-func passed(w *port.Workbench) bool {
-	open := func(s port.Stage) bool { return s.Stale || s.Verdict != expect.Holds }
+func passed(w *lessonport.Workbench) bool {
+	open := func(s lessonport.Stage) bool { return s.Stale || s.Verdict != expect.Holds }
 	return w.Doing == "" && len(w.Stages) > 0 && !slices.ContainsFunc(w.Stages, open)
 }
 
@@ -67,7 +67,7 @@ func (p *learn) drawWorkbench(r cell.Region, l *lesson.Lesson) cell.Region {
 	return r.Sub(0, top+height, r.W, r.H-top-height)
 }
 
-func (p *learn) drawStages(r cell.Region, w *port.Workbench) {
+func (p *learn) drawStages(r cell.Region, w *lessonport.Workbench) {
 	styled.Rule(r, cmp.Or(w.Title, "stages"), w.Doing, cell.Dim)
 	for i, s := range w.Stages {
 		p.drawStage(r.Sub(1, i+1, r.W-1, 1), w, s, fmt.Sprintf("%d %s", i+1, cell.Sanitize(s.Title)))
@@ -75,7 +75,7 @@ func (p *learn) drawStages(r cell.Region, w *port.Workbench) {
 }
 
 // drawStagesInRow draws the numbers of the stages, the title of the current one, and the activity.
-func (p *learn) drawStagesInRow(r cell.Region, w *port.Workbench) {
+func (p *learn) drawStagesInRow(r cell.Region, w *lessonport.Workbench) {
 	x := 1
 	for i, s := range w.Stages {
 		text := fmt.Sprint(i + 1)
@@ -88,7 +88,7 @@ func (p *learn) drawStagesInRow(r cell.Region, w *port.Workbench) {
 }
 
 // drawStage draws the mark of a stage and a text, and returns their width.
-func (p *learn) drawStage(r cell.Region, w *port.Workbench, s port.Stage, text string) int {
+func (p *learn) drawStage(r cell.Region, w *lessonport.Workbench, s lessonport.Stage, text string) int {
 	mark, ink, title := "·", cell.Dim, cell.In(cell.Dim)
 	switch {
 	case s.Current && w.Doing != "":

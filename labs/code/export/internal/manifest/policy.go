@@ -3,12 +3,12 @@ package manifest
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/kube"
 )
 
@@ -120,7 +120,7 @@ type callers struct {
 }
 
 // address matches the host of HOST:PORT.
-var address = regexp.MustCompile(`[\w.-]+:`)
+var address = lazyre.New(`[\w.-]+:`)
 
 func (w *writer) findCallers() callers {
 	c := callers{w, map[*pod][]format.Link{}, map[string][]string{}, map[string][]string{}}

@@ -78,9 +78,9 @@ func (w *writer) service(end string) (string, bool) {
 	if _, ok := w.services[end]; ok {
 		return end, true
 	}
-	if i := strings.LastIndexByte(end, '-'); i > 0 {
-		if _, ok := w.services[end[:i]]; ok {
-			return end[:i], true
+	if service, _, found := strings.CutLast(end, "-"); found {
+		if _, ok := w.services[service]; ok {
+			return service, true
 		}
 	}
 	return "", false

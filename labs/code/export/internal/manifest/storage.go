@@ -6,7 +6,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -15,6 +14,7 @@ import (
 	"github.com/docker/go-units"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/runtime/kube"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 )
@@ -181,7 +181,7 @@ func (w *writer) dropClaims(p *pod, spec *kube.PodSpec) {
 }
 
 // validKey matches names of files that can be keys of a ConfigMap.
-var validKey = regexp.MustCompile(`^\.?[\w-][\w.-]{0,250}$`)
+var validKey = lazyre.New(`^\.?[\w-][\w.-]{0,250}$`)
 
 // bind converts a mounted file into a ConfigMap. A cluster cannot use a folder of this machine.
 func (w *writer) bind(p *pod, c *kube.Container, service string, i int, v types.ServiceVolumeConfig) {

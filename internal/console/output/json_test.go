@@ -2,6 +2,7 @@ package output
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
 	"time"
 
@@ -33,12 +34,24 @@ func TestEveryNilListBecomesEmptyAndNothingElseChanges(t *testing.T) {
 	}
 	data := sample()
 
-	text, err := json.Marshal(FillEmptyLists(data))
+	text := printed(t, data)
 
-	require.NoError(t, err)
 	require.JSONEq(t, `{"Names": [], "List": [{"Names": []}, {"Names": ["a"]}], "Pointer": {"Names": []},
-		"Unknown": null, "ByName": {"a": []}, "Any": [], "Raw": null, "Time": "1970-01-01T00:00:00Z"}`, string(text))
+		"Unknown": null, "ByName": {"a": []}, "Any": [], "Raw": null, "Time": "1970-01-01T00:00:00Z"}`, text)
 	require.Equal(t, sample(), data, "the original")
-	require.Equal(t, []int{}, FillEmptyLists([]int(nil)))
-	require.Nil(t, FillEmptyLists(nil))
+	require.Equal(t, "[]\n", printed(t, []int(nil)))
+	require.Equal(t, "null\n", printed(t, nil))
+}
+
+func TestJSONHasSortedKeysNanosecondsAndPlainArrows(t *testing.T) {
+	data := map[string]any{"link": "a->b", "for": time.Second, "labels": map[string]int(nil)}
+
+	require.Equal(t, "{\n  \"for\": 1000000000,\n  \"labels\": null,\n  \"link\": \"a->b\"\n}\n", printed(t, data))
+}
+
+func printed(t *testing.T, data any) string {
+	t.Helper()
+	var text strings.Builder
+	require.NoError(t, Print(&text, JSON, data, Rows{}))
+	return text.String()
 }

@@ -1,4 +1,6 @@
-package port
+// Package lessonport declares what lessons and the dashboard know of each other. It imports none of the code that
+// draws, so a change to that code does not recompile the packages that only write to a page.
+package lessonport
 
 import (
 	"context"
