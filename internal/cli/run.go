@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/internal/cli/command"
+	_ "github.com/ddsctl/ddsctl/internal/cli/gcdelay" // shortens the start
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/lib/network"

@@ -110,6 +110,7 @@ func Open(ctx context.Context, e Engine, project string, options Options) (*Lab,
 	l := &Lab{Project: project, Slug: origin.Of(state).Slug, engine: e, options: options, helpers: map[string]*control.Client{}}
 	l.life, l.end = context.WithCancel(context.WithoutCancel(ctx))
 	l.attached = origin.Of(state).Attached
+	l.connectEarly(state)
 	if options.Definition == nil {
 		l.options.Definition = func(ctx context.Context, project string, state engine.State) (*labs.Lab, error) {
 			from := origin.Of(state)
@@ -252,6 +253,17 @@ func (l *Lab) helper(ctx context.Context, kind string) (*control.Client, error) 
 	}
 	l.helpers[kind] = client
 	return client, nil
+}
+
+// connectEarly starts the process that connects to the wire, which gets ready while Open reads the lab's files. After a
+// failure, the first call tries again and reports the error.
+func (l *Lab) connectEarly(state engine.State) {
+	if _, err := helper.Find(state, engine.HelperWire); err != nil {
+		return
+	}
+	if client, err := helper.DialIn(l.life, l.engine, state, l.Project, engine.HelperWire); err == nil {
+		l.helpers[engine.HelperWire] = client
+	}
 }
 
 // Snapshots yields the state of the lab at every interval, until the caller leaves the loop or ctx ends. Each call

@@ -19,7 +19,7 @@ const (
 	tickJitter = 100 * time.Millisecond
 )
 
-// firstWindow finds the first Snapshot whose rates cover a whole window.
+// firstWindow finds the first Snapshot whose rates cover a whole window, and that has the CPU usage of all nodes.
 type firstWindow struct {
 	first, previous time.Time // of the Snapshots so far
 	start           time.Time // of the interval in which all sources were read; zero before that
@@ -28,7 +28,7 @@ type firstWindow struct {
 // over takes the next Snapshot, and reports whether it is the one to show.
 func (w *firstWindow) over(s telemetry.Snapshot) bool {
 	w.first = cmp.Or(w.first, s.Time)
-	if known(s) && responded(s) {
+	if responded(s) {
 		w.start = cmp.Or(w.start, w.previous, s.Time) // a rate is known after its first interval
 	}
 	w.previous = s.Time

@@ -15,7 +15,7 @@ func TestASingleSnapshotComesAsSoonAsItsRatesCoverAWindow(t *testing.T) {
 	for name, c := range map[string]struct{ cpu, requests, shown time.Duration }{
 		"all rates are known after the first interval": {tick, tick, window},
 		"a sidecar's requests are read later":          {tick, 3 * tick, 2*tick + window},
-		"the engine's statistics are slow":             {8 * tick, tick, 7*tick + window},
+		"the engine's statistics are slow":             {8 * tick, tick, 8 * tick},
 		"a source never delivers":                      {tick, never, onceAtMost},
 	} {
 		var w firstWindow

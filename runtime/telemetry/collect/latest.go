@@ -40,6 +40,7 @@ type latest struct {
 	starts  int // see startCount
 
 	wireUsed chan struct{} // signals that a command has closed its connection to the wire
+	sampled  chan struct{} // signals that the wire has sent a sample
 	news     chan struct{} // signals a change for Options.Prompt
 
 	counters   *wire.Counters
@@ -69,7 +70,8 @@ func newLatest(state engine.State) *latest {
 	return &latest{state: state, changed: make(chan struct{}), usage: map[string]engine.Usage{}, limits: map[string]engine.Detail{},
 		inside: map[string]assemble.Reading{}, refused: map[string]string{}, commands: map[string]bool{}, sources: map[string]telemetry.Source{},
 		requests: map[string]*requestStream{}, unread: map[string]error{}, printed: map[int][]printout{},
-		passed: map[string]bool{}, wireUsed: make(chan struct{}, 1), news: make(chan struct{}, 1)}
+		passed: map[string]bool{}, wireUsed: make(chan struct{}, 1), sampled: make(chan struct{}, 1),
+		news: make(chan struct{}, 1)}
 }
 
 // set changes the data.

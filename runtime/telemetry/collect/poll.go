@@ -28,15 +28,19 @@ const (
 	usageTimeout = 10 * time.Second
 )
 
-// headStart is how long to wait for the cgroups before querying the engine instead.
+// headStart is the longest wait for the wire's first look at the cgroups, before the engine is queried instead.
 const headStart = time.Second
+
+// firstUsageSpan is the time between the first two queries, of which the first CPU figures are the difference.
+const firstUsageSpan = DefaultInterval
 
 // pollUsage asks the engine for the resource usage of containers while their cgroups cannot be read.
 func (c *collector) pollUsage(ctx context.Context) {
-	pause(ctx, headStart, nil)
-	ticker := time.NewTicker(usageEvery)
-	defer ticker.Stop()
+	pause(ctx, headStart, c.latest.sampled)
+	wait := firstUsageSpan
 	for ctx.Err() == nil {
+		next := time.Now().Add(wait)
+		wait = usageEvery
 		state, _ := c.latest.current()
 		c.latest.mu.Lock()
 		read := c.latest.sample != nil && c.latest.sample.Cgroup != ""
@@ -45,10 +49,7 @@ func (c *collector) pollUsage(ctx context.Context) {
 			state.Containers = nil
 		}
 		c.askUsage(ctx, state)
-		select {
-		case <-ctx.Done():
-		case <-ticker.C:
-		}
+		pause(ctx, time.Until(next), nil)
 	}
 }
 

@@ -210,6 +210,7 @@ func (c *collector) keepSamples(ctx context.Context, connection probe.Streamer) 
 				sample.Nodes = carried(sample.Nodes, c.latest.sample, time.Since(begin))
 				c.latest.sample, c.latest.sampleAt = &sample, time.Now()
 			})
+			notify(c.latest.sampled)
 		}
 		replaced := watching.Err() != nil
 		stop()
