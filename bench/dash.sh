@@ -28,11 +28,10 @@ ticks_of() { awk '{ print $14 + $15 + $16 + $17 }' "/proc/${pid[$1]}/stat"; }
 # megabytes_of PROGRAM FIELD: prints one of the sizes in a program's status.
 megabytes_of() { awk -v field="$2:" '$1 == field { print $2 * 1024 / 1e6 }' "/proc/${pid[$1]}/status"; }
 
-explain Dashboard "Both programs show sharded-redis under load at the same time, in terminals of 120 columns and 40 rows. \
-The rounds begin after five minutes, when ddsctl's history is full. \
-The peer lazydocker draws the charts of one container, whereas ddsctl also follows links and single requests. \
-Resident memory includes the pages of the binary, which processes can share. Private memory (\`RssAnon\`) excludes those pages. \
-CPU usage is a percentage of one core. All three figures exclude the engine and ddsctl's helper containers."
+# The rounds begin when ddsctl's history is full. Resident memory includes the pages of the binary, which processes can
+# share. Private memory (RssAnon) excludes those pages. CPU usage is a percentage of one core.
+explain Dashboard "Both programs have shown sharded-redis for five minutes. lazydocker charts one container, whereas \
+ddsctl also follows links and requests. The figures exclude the engine and ddsctl's helper containers."
 measure dash/memory "resident memory of the dashboard" MB less
 measure dash/private "its private memory" MB less
 measure dash/processor "its CPU usage" % less

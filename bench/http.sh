@@ -95,16 +95,15 @@ sustained() {
 		done
 	done
 }
-tried=${rates[*]}
 for high in "${rates[@]}"; do
 	! sustained "$high" || break
 done
 cat "$work/tail" >>"$results"
 
-explain HTTP "Each client has one core and at most $connections connections. The server runs on another core, responds with two bytes, and takes the measurements. \
-In the row on throughput, each connection sends its next request as soon as the response arrives. The peer wrk uses one thread. \
-In the rows on delay, requests are due at a constant rate, and vegeta runs with \`-max-workers $connections -max-connections $connections\`. \
-A request's delay is how late it reaches the server, compared with the most punctual request. \
-The 90th percentile shows the usual delay at a low rate. The 99th percentile shows the worst delays, which include the pauses of a virtual machine. \
-For that row, the benchmark tries these rates: ${tried// /, }. \
-It uses the highest one at which both clients deliver 98 % of the requests without an error in every round."
+# The server runs on another core, responds with two bytes, and takes the measurements. In the row on throughput, each
+# connection sends its next request as soon as the response arrives. In the rows on delay, requests are due at a
+# constant rate. The 90th percentile shows the usual delay at a low rate. The 99th percentile shows the worst delays,
+# which include the pauses of a virtual machine. That row uses the highest of the rates at which both clients deliver
+# 98 % of the requests without an error in every round.
+explain HTTP "Each client has one core and at most $connections connections. A request's delay is how late it \
+reaches the server, compared with the most punctual request."

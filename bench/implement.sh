@@ -76,10 +76,10 @@ verdict() {
 
 save() { edit ddsctl && verdict; }
 
-explain Editing "The benchmark adds one statement to a solution of $lab in Go or Java. \
-\`ddsctl implement\` notices the edit, and builds and restarts the program. Then it resets the lab, warms the program up, and checks the first stage. \
-\`docker compose up --build --no-deps --wait\` only builds and restarts that service, with the same base image and build cache. \
-Compose then waits for a health check that runs ten times per second."
+# Before it checks the stage, ddsctl resets the lab and warms the program up. Compose has the same base image and build
+# cache, and waits for a health check that runs ten times per second.
+explain Editing "After a one-line edit, \`ddsctl implement\` rebuilds and restarts the program, and checks the first \
+stage. Compose only rebuilds and restarts it."
 
 timed "$ddsctl" image build python go java node
 mkfifo "$work/verdicts"

@@ -129,3 +129,6 @@ await() {
 
 # end PID: stops a program that this script has started.
 end() { [ -z "$1" ] || { kill "$1" && wait "$1"; } 2>/dev/null || true; }
+
+# is_running CONTAINER: prints 1 or 0, or nothing if there is no such container.
+is_running() { docker inspect --format '{{if .State.Running}}1{{else}}0{{end}}' "$1"; }

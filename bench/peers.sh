@@ -6,7 +6,7 @@ BENCH_CACHE=${BENCH_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/ddsctl/bench}
 COMPOSE_VERSIONS=${COMPOSE_VERSIONS:-"v5.7.0 v5.6.0 v5.4.0 v5.2.0 v5.0.0"}
 
 # shellcheck disable=SC2034 # bench/install.sh reads it
-all_peers=(docker-compose vegeta toxiproxy-server wrk redis-server redis-benchmark lazydocker)
+all_peers=(docker-compose vegeta toxiproxy-server toxiproxy-cli wrk redis-server redis-benchmark lazydocker)
 
 # peer NAME prints the path of a program. If the program is missing, peer installs it first, and fails if that is impossible.
 peer() {
@@ -15,7 +15,7 @@ peer() {
 	case $1 in
 	docker-compose) built "$1" github.com/docker/compose/v5/cmd "${versions[@]}" ;;
 	vegeta) built "$1" github.com/tsenart/vegeta/v12 v12.13.0 ;;
-	toxiproxy-server) built "$1" github.com/Shopify/toxiproxy/v2/cmd/server v2.11.0 ;;
+	toxiproxy-server | toxiproxy-cli) built "$1" "github.com/Shopify/toxiproxy/v2/cmd/${1#*-}" v2.13.0 ;;
 	lazydocker) built "$1" github.com/jesseduffield/lazydocker v0.25.2 ;;
 	redis-server) redis_server ;;
 	redis-benchmark) packaged "$1" redis-tools ;;

@@ -19,8 +19,9 @@ serve "Ready to accept connections" "$path" --port "$port" --bind 127.0.0.1 --sa
 # counted PREFIX: prints the number after a prefix in the server's statistics, or 0.
 counted() { "$redis_cli" -p "$port" info all | sed -nE "s/^$1([0-9]+).*/\1/p" | grep . || echo 0; }
 
-explain Redis "Each client sends $count GET commands for a key that does not exist. \
-Both clients use the defaults of redis-benchmark: one thread, $connections connections, and no pipelining. The client and the server have one core each."
+# The key does not exist. Both clients use the defaults of redis-benchmark, which has one thread. The server has a core
+# of its own.
+explain Redis "Each client has one core, and sends GET commands over $connections connections, without pipelining."
 measure redis/rate "Redis requests per second" /s more
 while another 11; do
 	for who in $(in_turn ddsctl redis-benchmark); do

@@ -34,8 +34,9 @@ LAB
 timed "$ddsctl" lab up "$work/lab" --name "$name"
 timed "$ddsctl" traffic stop "$name"
 
-explain Watching "A lab's client saturates a web server over $connections connections, once with \`lab watch\` and once without it. \
-Like the dashboard, \`lab watch\` reads the requests on the lab's links. The client, the server and ddsctl share the machine's cores."
+# Like the dashboard, `lab watch` reads the requests on the lab's links. The client, the server and ddsctl share the
+# machine's cores.
+explain Watching "A lab's client saturates a web server, with and without \`lab watch\`."
 measure watched "requests per second of a watched lab" /s more
 while another 11; do
 	for who in $(in_turn ddsctl unwatched); do

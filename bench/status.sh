@@ -14,9 +14,9 @@ status() {
 	valid "${title[$1]}" "$listed == $nodes" "listed $listed of $nodes running containers"
 }
 
-explain Status "\`lab status\` is compared with \`docker compose ps\`. Each program reports on a lab that it has just started itself. \
-The ratio differs between machines. The ddsctl binary takes longer to start than Compose, because it initializes more libraries. \
-ddsctl also runs the lab's readiness probes. It skips a health check if the engine or \`lab up\` has just seen that check pass."
+# Each program reports on a lab that it has just started itself. The ratio differs between machines. ddsctl skips a
+# health check if the engine or `lab up` has just seen that check pass.
+explain Status "\`lab status\` is compared with \`docker compose ps\`. ddsctl also runs the lab's readiness probes."
 measure status/early "show the status of sharded-redis, at once" s less
 measure status "show its status, 2 s later" s less
 

@@ -24,9 +24,8 @@ switch() {
 	valid "${title[$1]}" "$(ejecting) == 1" "did not apply the new configuration"
 }
 
-explain Switching "To switch a variant, the dashboard runs \`lab apply --variant eject --keep-faults\`. \
-That command is compared with \`docker compose up --detach --wait --force-recreate --no-deps twemproxy\` on the changed Compose file. \
-Both commands replace the proxy, and ddsctl also replaces a helper container. No fault is active."
+# The dashboard switches a variant with the same command. ddsctl also replaces a helper container. No fault is active.
+explain Switching "\`lab apply --variant\` is compared with \`docker compose up\`. Both replace the proxy."
 measure switch "switch sharded-redis to another variant" s less
 
 while another 7; do

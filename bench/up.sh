@@ -10,12 +10,10 @@ cd "$(dirname "$0")/.."
 many=20
 [ -z "$quick" ] || many=2
 
-explain Labs "\`lab up\` is compared with \`docker compose up --detach --wait\`, and \`lab down\` with \`docker compose down --volumes\`. \
-Both programs use the same Compose file, and the images are already built. \
-The lab sharded-redis has three Redis servers, and a proxy that waits until they are healthy. \
-Compose waits for the engine's health checks, which run once per second, whereas ddsctl runs the checks itself. \
-The row with $many containers starts Redis servers that have no health checks. \
-In all three rows, ddsctl's time includes its two helper containers."
+# Both programs use the same Compose file, and the images are already built. The lab sharded-redis has three Redis
+# servers, and a proxy that waits until they are healthy. The other lab has only Redis servers.
+explain Labs "\`lab up\` and \`lab down\` include two helper containers. Compose waits for the engine's health \
+checks, which run once per second, whereas ddsctl runs them itself. The $many containers have no health checks."
 measure up/sharded "start the lab sharded-redis" s less
 measure down "remove it" s less
 measure up/many "start $many containers" s less

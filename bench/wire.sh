@@ -11,9 +11,9 @@ rounds=81
 need toxiproxy-server
 declare -A title=([with]=ddsctl [without]="a plain bridge" [toxiproxy]=Toxiproxy)
 
-explain Links "The benchmark sends 64 MiB over ten TCP connections, each to a different node. Then it measures round trips of 64 bytes on one of them. \
-No fault is active, but ddsctl's nftables rules still inspect and count each packet. \
-Toxiproxy runs in its own node, as it would in a container. It has its default settings and no toxics, which is its word for faults."
+# The benchmark sends 64 MiB over ten TCP connections, each to a different node. Then it measures round trips of 64
+# bytes on one of them. Toxiproxy has its default settings and no toxics, which is its word for faults.
+explain Links "No fault is active, but ddsctl still counts each packet. Toxiproxy runs in its own node."
 measure wire/trip "round trip on a link" s less
 measure wire/rate "throughput of ten links" GB/s more
 
@@ -28,10 +28,10 @@ done <"$work/costs"
 
 # The test fails if a request went past the fault, or if the wire's memory grew by 32 MiB.
 grep '^request ' "$work/output" >"$work/requests" || fail "the fault on requests was not measured: $(tail -n 30 "$work/output")"
-explain "Request faults" "A client sends 300 small HTTP requests in a row on one connection, and 20 more on a new connection each. The table shows their median latencies. \
-In ddsctl, an active request fault reads each request, but matches none of them. Toxiproxy has no toxics. \
-Finally, a body of 1 GiB passes the fault in each direction. \
-That raised the peak memory of the wire, which applies the fault, by $(sed -n 's/^memory //p' "$work/output") MB."
+# A client sends 300 small HTTP requests in a row on one connection, and 20 more on a new connection each. The table
+# shows their median latencies. Finally, the large body passes the fault in each direction.
+explain "Request faults" "ddsctl's fault reads each HTTP request, but matches none. Toxiproxy has no fault. A body \
+of 1 GiB raised the wire's peak memory by $(sed -n 's/^memory //p' "$work/output") MB."
 measure wire/request "a request that passes an active fault" s less
 measure wire/first "the same on a new connection" s less
 while read -r _ way open fresh; do

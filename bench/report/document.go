@@ -15,8 +15,10 @@ var page string
 // document returns the page in Markdown.
 func document(sections []*section) string {
 	var rows, explanations, facts, programs, names []string
+	var waits []wait
 	for _, s := range sections {
 		rows, programs = append(rows, s.Rows...), append(programs, s.Programs...)
+		waits = append(waits, s.Waits...)
 		for _, e := range s.Explanations {
 			explanations = append(explanations, fmt.Sprintf("**%s.** %s", e.Name, e.Text))
 		}
@@ -31,6 +33,7 @@ func document(sections []*section) string {
 	facts = append(facts, "- other programs: "+strings.Join(slices.Compact(programs), ", "))
 	return strings.NewReplacer(
 		"{rows}", strings.Join(rows, "\n"),
+		"{waits}", waitTable(waits),
 		"{explanations}", strings.Join(explanations, "\n\n"),
 		"{facts}", strings.Join(facts, "\n"),
 	).Replace(page)
@@ -78,7 +81,11 @@ func (m *measure) rows() (rows []string) {
 
 func (c comparison) row() string {
 	m := c.measure
-	median := func(subject string) string { return format(summarize(m.values[subject]).median, m.Unit) }
-	return fmt.Sprintf("| %s | %s | %s: %s | **%s** (%s to %s) | %d | %s |", m.Text, median(ours), c.peer, median(c.peer),
-		digits(c.ratio.median), digits(c.ratio.low), digits(c.ratio.high), c.rounds, c.verdict())
+	return fmt.Sprintf("| %s | %s | %s: %s | **%s** (%s to %s) | %d | %s |", m.Text, m.median(ours), c.peer,
+		m.median(c.peer), digits(c.ratio.median), digits(c.ratio.low), digits(c.ratio.high), c.rounds, c.verdict())
+}
+
+// median returns the median of a subject's values, with its unit.
+func (m *measure) median(subject string) string {
+	return format(summarize(m.values[subject]).median, m.Unit)
 }

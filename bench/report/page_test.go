@@ -28,7 +28,8 @@ func tableRows(t *testing.T, text string) []string {
 func TestThePublishedPageIsShortAndEveryRowHasEnoughRounds(t *testing.T) {
 	text := readDocument(t, "docs/benchmarks.md")
 	require.LessOrEqual(t, len(strings.Fields(text)), 1500)
-	for _, row := range tableRows(t, text) {
+	comparisons, _, _ := strings.Cut(text, waitsHeading) // the waits have no verdict, and no column for rounds
+	for _, row := range tableRows(t, comparisons) {
 		if strings.Contains(row, notMeasured) {
 			continue
 		}
