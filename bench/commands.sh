@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 . bench/measure.sh
 
 name=bench-commands-$$ nodes=4 delay=100 server=''
-victim=$name-redis-2
+victim=$name-redis-2-1
 need toxiproxy-cli
 toxiproxy=("$path")
 need toxiproxy-server
@@ -61,15 +61,15 @@ watch_once() {
 	if [ "$1" = ddsctl ]; then
 		timed "$ddsctl" lab watch "$name" --once
 	else
-		timed docker stats --no-stream "$name"-{redis-1,redis-2,redis-3,twemproxy-1}
+		timed docker stats --no-stream "$name"-{redis-1,redis-2,redis-3,twemproxy}-1
 	fi
 	local listed
-	listed=$(grep -cE '(redis-[0-9]|twemproxy).*[0-9] ?%.*[0-9] ?Mi?B' "$work/output" || true)
+	listed=$(grep -cE '(redis-[0-9]|twemproxy).*[0-9] ?% +[0-9.]+ ?[kKMG]i?B' "$work/output" || true)
 	valid "$1" "$listed == $nodes" "printed the CPU and memory usage of $listed of $nodes containers"
 	sample watch "$1" "$wall"
 }
 
-explain Commands "The commands act on sharded-redis under load. ddsctl delays a link, and Toxiproxy a proxy that is \
+explain Commands "The commands act on sharded-redis under load. Toxiproxy's command changes a proxy that is \
 already running. Unlike \`docker stats --no-stream\`, \`lab watch --once\` also measures links and requests."
 measure kill "kill a node" s less
 measure delay "inject a link delay" s less
@@ -77,7 +77,7 @@ measure delay/heal "heal it" s less
 measure watch "print a lab's statistics" s less
 
 timed "$ddsctl" lab up sharded-redis --name "$name" --free-ports
-redis=$(docker inspect --format '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' "$name-redis-1")
+redis=$(docker inspect --format '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' "$name-redis-1-1")
 
 # The kernel chooses both ports, because another Toxiproxy may have the usual ones.
 "$path" -host 127.0.0.1 -port 0 >"$work/toxiproxy" 2>&1 &

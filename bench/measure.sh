@@ -75,10 +75,11 @@ need() {
 }
 
 # need_compose sets the array `compose` to the command of Docker Compose, and records its version.
+# BENCH_COMPOSE_VERSION names the version of a build that only calls itself "dev", as conda-forge's does.
 need_compose() {
 	path=$(compose_v2)
 	read -ra compose <<<"$path"
-	record kind program name "Docker Compose" text "$("${compose[@]}" version --short)"
+	record kind program name "Docker Compose" text "${BENCH_COMPOSE_VERSION:-$("${compose[@]}" version --short)}"
 }
 
 # ---- measure ----

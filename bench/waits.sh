@@ -166,11 +166,12 @@ start() {
 }
 
 listed=${labs[*]}
-method="These are medians from the labs ${listed// /, }. A command is timed until it exits, and a key until the \
-dashboard shows its effect. The busy machine runs an endless loop on each core. The fault kills a node. \
-The saved file fails a simulated check of \`exercise watch\`."
+method="These are medians across the labs ${listed// /, } (rounds in each: $rounds). A command is timed until it \
+exits, and a key until the dashboard shows its effect. The busy machine runs an endless loop on each core. \
+The fault kills a node. The save is timed in the labs with a Python task: it fails a simulated check of \
+\`exercise watch\`."
 if [ -n "${binary[earlier]}" ]; then
-	method+=" The parentheses have the ratio to an earlier ddsctl, and its time."
+	method+=" The parentheses show the ratio to an earlier ddsctl, and that build's time."
 	record kind program name "the earlier ddsctl" \
 		text "$(go version -m "${binary[earlier]}" | sed -nE 's/.*vcs.revision=(.{9}).*/\1/p' | grep . || echo unknown)"
 fi
