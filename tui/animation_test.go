@@ -114,7 +114,7 @@ func replayAnimation(t *testing.T, screens []string) string {
 	session := &Session{Project: slug, Lab: slug, Views: lab.Format.Views, Logs: silentLogs{}}
 	session.Outcome = lab.Format.Outcome
 	commands := &tryFixture{kept: map[string]experiment.Log{}}
-	home := &animatedLab{lab: lab, now: &now, fakeControls: fakeControls{fixture: commands}}
+	home := &animatedLab{lab: lab, now: &now, fixture: commands}
 	o := Options{Commander: commands, Home: home, Now: func() time.Time { return now }, Still: true, Session: session}
 	lines := strings.Split(screens[0], "\n")
 	m := shown(t, o, ansi.StringWidth(lines[2]), len(lines), nil)
@@ -177,8 +177,8 @@ func (a animatedLab) Setup() trylist.Setup {
 	f := a.lab.Format
 	switched, _ := a.Switch("", a.variant).Apply(context.Background(), nil)
 	return trylist.Setup{
-		Lineage: trylist.Lineage{FromControl: map[string][]trylist.Line{f.Experiments[0].Name: switched.Diff}},
-		About:   trylist.About(f), Entries: trylist.Of(f), Variants: f.Variants, Variant: a.variant,
+		FromControl: map[string][]trylist.Line{f.Experiments[0].Name: switched.Diff},
+		About:       trylist.About(f), Entries: trylist.Of(f), Variants: f.Variants, Variant: a.variant,
 		Code: trylist.Code{Excerpts: a.lab.Guide()}, Experiments: f.Experiments,
 	}
 }

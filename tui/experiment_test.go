@@ -361,7 +361,7 @@ func TestADesignThatDoesNotStartHasNoTrial(t *testing.T) {
 func recordedExperiment() Recording {
 	const length = 20
 	lab, e := synth.New(synth.ShardedRedis(), 1, start), deadShard()
-	r := Recording{Tried: &experiment.Recorded{Declared: experiment.Declared{Experiment: *e}}}
+	r := Recording{Tried: &experiment.Recorded{Experiment: *e}}
 	for _, d := range e.Designs {
 		var clip []telemetry.Snapshot
 		for range length {

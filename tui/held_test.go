@@ -14,7 +14,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 	"github.com/ddsctl/ddsctl/tui/internal/synth"
 	"github.com/ddsctl/ddsctl/tui/lessonport"
-	"github.com/ddsctl/ddsctl/tui/record"
 )
 
 var shardIsDown = format.Moment{When: []string{"state{node=redis-2, state=down} == 1"}, Mark: "redis-2",
@@ -95,10 +94,10 @@ func TestAReplayFollowsTheStepsAndStopsAtAMoment(t *testing.T) {
 	all, found := outage(t)
 	variant := []format.View{{Name: "cpu", Title: "a variant's view", Widget: format.WidgetLevels,
 		Series: []format.Series{{Value: "cpu", Row: "{node}"}}}}
-	source := Recording{Replay: record.Replay{Recorded: all}, Steps: []moment.Played{
-		{Step: moment.Step{Title: "A shard dies", View: "up"}, From: all[10].Time, Found: found,
+	source := Recording{Recorded: all, Steps: []moment.Played{
+		{Title: "A shard dies", View: "up", From: all[10].Time, Found: found,
 			Card: &card.Card{Sentence: found.Text}, Concluded: found.At},
-		{Step: moment.Step{Title: "A variant", View: "cpu", Views: variant}, From: all[50].Time},
+		{Title: "A variant", View: "cpu", Views: variant, From: all[50].Time},
 	}}
 	session := &Session{Project: "shards", Views: shardViews, Replay: true, Source: source}
 	m := New(t.Context(), Options{Session: session})

@@ -39,7 +39,7 @@ var onlyAnswers = regexp.MustCompile(`^$|^select a node first|^sorted by|^copied
 // doesSomething presses the keys of a label, and reports whether one of them changes the screen or starts some work.
 func doesSomething(w *world, label string) bool {
 	m := w.m
-	for _, name := range strings.Fields(strings.ReplaceAll(label, "↑↓", "down")) {
+	for name := range strings.FieldsSeq(strings.ReplaceAll(label, "↑↓", "down")) {
 		m.screen.Note = ""
 		before := m.Frame().Encode(&m.screen.Look.Theme.Palette)
 		cmd := m.update(stroke(name))

@@ -15,13 +15,12 @@ import (
 	"github.com/ddsctl/ddsctl/lib/draw/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
-	"github.com/ddsctl/ddsctl/tui/internal/page"
 	"github.com/ddsctl/ddsctl/tui/internal/panel"
 )
 
 // timelineOf returns the timeline of a dashboard, with all of the lab's views.
 func timelineOf(m *Model) panel.Timeline {
-	chart := panel.Timeline{Env: page.Env{Services: m.services, Lab: m.lab}}
+	chart := panel.Timeline{Services: m.services, Lab: m.lab}
 	for _, v := range m.lab.Views.All {
 		if v.OverTime() {
 			chart.Views = append(chart.Views, v)
@@ -227,7 +226,7 @@ func (c pastTrial) Try(
 // plays 8 seconds of its trial, in which a fraction of the requests fail.
 func comparing(t *testing.T, watched bool, failing float64) *Model {
 	f := experimenting(t, deadShard())
-	control := pastTrial{fakeControls: fakeControls{fixture: f}, began: f.latest.Time}
+	control := pastTrial{fixture: f, began: f.latest.Time}
 	id := f.lab.Kill("redis-2")
 	f.pass(8*time.Second, nil)
 	f.lab.Heal(id)

@@ -34,7 +34,9 @@ func StillLesson(ctx context.Context, o Options, subject lessonport.Subject, wid
 
 // StillLab is like StillLesson, but returns only the rows between the header and the text, without empty ones at the
 // end.
-func StillLab(ctx context.Context, o Options, subject lessonport.Subject, width, height, snapshots int) (*cell.Canvas, error) {
+func StillLab(ctx context.Context, o Options, subject lessonport.Subject, width, height, snapshots int) (
+	*cell.Canvas, error,
+) {
 	canvas, _, err := still(ctx, o, width, height, snapshots, func(m *Model) *cell.Canvas {
 		const header = 1
 		frame := m.lessonFrame(subject)

@@ -172,7 +172,7 @@ func TestKeysChangeTheSpeedOfAReplay(t *testing.T) {
 		<-ctx.Done()
 		return ctx.Err()
 	}
-	o.Session.Source = Recording{Replay: record.Replay{Recorded: snapshots, Speed: 1, Wait: wait}}
+	o.Session.Source = Recording{Recorded: snapshots, Speed: 1, Wait: wait}
 	m := New(t.Context(), o)
 	defer m.Close()
 	m.screen.Width, m.screen.Height = 120, 36

@@ -22,7 +22,8 @@ import (
 
 func TestASmallTerminalShowsTheEndOfACounterexample(t *testing.T) {
 	for calls := 1; calls <= 7; calls++ {
-		m := playing(t, 80, 24, recorded(t, "sharded-redis")[:11], func(ctx context.Context, lesson lessonport.LessonScreen) {
+		seen := recorded(t, "sharded-redis")[:11]
+		m := playing(t, 80, 24, seen, func(ctx context.Context, lesson lessonport.LessonScreen) {
 			page := lesson.(lessonport.WorkbenchScreen)
 			stages := slices.Repeat([]lessonport.Stage{{Title: "passed", Verdict: expect.Holds}}, 6)
 			stages[4] = lessonport.Stage{Title: "one probe at a time", Verdict: expect.Fails, Current: true}
@@ -45,7 +46,8 @@ func TestASmallTerminalShowsTheEndOfACounterexample(t *testing.T) {
 }
 
 func TestAFailureOfAnEarlierVersionIsNotShown(t *testing.T) {
-	m := playing(t, 120, 36, recorded(t, "sharded-redis")[:11], func(ctx context.Context, lesson lessonport.LessonScreen) {
+	seen := recorded(t, "sharded-redis")[:11]
+	m := playing(t, 120, 36, seen, func(ctx context.Context, lesson lessonport.LessonScreen) {
 		page := lesson.(lessonport.WorkbenchScreen)
 		page.Workbench(&lessonport.Workbench{Stages: []lessonport.Stage{{Verdict: expect.Holds, Stale: true},
 			{Verdict: expect.Fails, Stale: true}, {Verdict: expect.Fails}}})
@@ -61,10 +63,12 @@ func TestTheErrorsOfTheLastCheckAreNotShownBesideAPass(t *testing.T) {
 		bench   lessonport.Workbench
 		figures bool
 	}{
-		"all pass":           {lessonport.Workbench{Stages: []lessonport.Stage{passed, passed}}, false},
-		"one fails":          {lessonport.Workbench{Stages: []lessonport.Stage{passed, {Verdict: expect.Fails}}}, true},
-		"an earlier version": {lessonport.Workbench{Stages: []lessonport.Stage{passed, {Verdict: expect.Holds, Stale: true}}}, true},
-		"a comparison runs":  {lessonport.Workbench{Stages: []lessonport.Stage{passed, passed}, Doing: "measuring"}, true},
+		"all pass":  {lessonport.Workbench{Stages: []lessonport.Stage{passed, passed}}, false},
+		"one fails": {lessonport.Workbench{Stages: []lessonport.Stage{passed, {Verdict: expect.Fails}}}, true},
+		"an earlier version": {lessonport.Workbench{Stages: []lessonport.Stage{passed,
+			{Verdict: expect.Holds, Stale: true}}}, true},
+		"a comparison runs": {lessonport.Workbench{Stages: []lessonport.Stage{passed, passed}, Doing: "measuring"},
+			true},
 	} {
 		m := playing(t, 120, 36, snapshots, func(ctx context.Context, lesson lessonport.LessonScreen) {
 			lesson.(lessonport.WorkbenchScreen).Workbench(&c.bench)
@@ -92,12 +96,14 @@ func TestAWorkbenchDrawsTheClientOnlyOnceItHasSentSomething(t *testing.T) {
 func TestGoldenFramesOfAWorkbench(t *testing.T) {
 	at := func(ms time.Duration) time.Time { return time.Unix(1_700_000_000, 0).Add(ms * time.Millisecond) }
 	for _, size := range [][2]int{{80, 24}, {120, 36}, {180, 50}} {
-		m := playing(t, size[0], size[1], recorded(t, "sharded-redis")[:11], func(ctx context.Context, lesson lessonport.LessonScreen) {
+		seen := recorded(t, "sharded-redis")[:11]
+		m := playing(t, size[0], size[1], seen, func(ctx context.Context, lesson lessonport.LessonScreen) {
 			page := lesson.(lessonport.WorkbenchScreen)
 			page.Place("my-proxy/main.py")
 			_ = page.Markdown("The text of an earlier stage.")
 			page.Clear("stage 3 of 4")
-			page.Workbench(&lessonport.Workbench{Output: func() []string { return []string{"listening", "\x1b[2Jno route to redis-2"} }, Stages: []lessonport.Stage{
+			output := func() []string { return []string{"listening", "\x1b[2Jno route to redis-2"} }
+			page.Workbench(&lessonport.Workbench{Output: output, Stages: []lessonport.Stage{
 				{Title: "it forwards", Verdict: expect.Holds, Stale: true}, {Title: "even shares", Verdict: expect.Holds},
 				{Title: "a shard dies", Verdict: expect.Fails, Current: true}, {Title: "few keys move"}}})
 			_, _ = fmt.Fprintln(page, "✗ 1 of 2 requests failed")

@@ -46,8 +46,8 @@ func theirsIn(t *testing.T, client *docker.Client, name, folder string) {
 		}
 	})
 	for _, service := range []string{"redis", "worker"} {
-		s := types.ServiceConfig{Name: service}
-		s.Image = ids["ddsctl/redis"]
+		s := types.ServiceConfig{Name: service,
+			Image: ids["ddsctl/redis"]}
 		if service == "worker" {
 			s.Entrypoint = types.ShellCommand{"sh", "-c", "while true; do redis-cli -h redis incr n >/dev/null; sleep 0.1; done"}
 		}

@@ -26,8 +26,7 @@ func (p *classProcess) call(state string, arguments ...string) (stdout, stderr s
 	cmd.Env = append(os.Environ(), "XDG_STATE_HOME="+state, "DOCKER_HOST=unix:///nowhere")
 	cmd.Stdout, cmd.Stderr = &out, &words
 	err := cmd.Run()
-	var exit *exec.ExitError
-	if errors.As(err, &exit) {
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 		return string(out), string(words), exit.ExitCode()
 	}
 	require.NoError(p.t, err)

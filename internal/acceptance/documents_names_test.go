@@ -142,7 +142,7 @@ func (all labNames) check(cmd *cobra.Command) error {
 				return err
 			}
 		default:
-			for _, name := range strings.Fields(betweenNodes.ReplaceAllString(arg, " ")) {
+			for name := range strings.FieldsSeq(betweenNodes.ReplaceAllString(arg, " ")) {
 				wanted = append(wanted, kind+" "+name)
 			}
 		}

@@ -82,7 +82,7 @@ func TestPlantedFlawsOfParcelsInNodeAreNamedAndNoOtherService(t *testing.T) {
 			assert.Contains(t, texts["kill nats"], "notifier does not connect to nats again", "flaw D")
 			assert.Contains(t, texts["kill redis"], "api waits for redis")
 			for _, f := range result.Findings {
-				for _, n := range strings.Fields("edge api rates worker notifier kiosk db redis nats") {
+				for n := range strings.FieldsSeq("edge api rates worker notifier kiosk db redis nats") {
 					if n != f.Trial.Target && !slices.Contains(involved[f.Trial.Target], n) {
 						assert.NotRegexp(t, `\b`+n+`\b`, f.Text)
 					}

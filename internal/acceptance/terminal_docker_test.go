@@ -204,7 +204,7 @@ services:
 		require.Contains(t, s.all(), "\x1b[", "redrawn in place")
 		require.Contains(t, s.all(), "✓")
 		before, _, _ := strings.Cut(ansi.Strip(s.all()), " is up")
-		for _, line := range strings.Split(before, "\r\n") {
+		for line := range strings.SplitSeq(before, "\r\n") {
 			if !strings.HasPrefix(line, "warning:") { // the terminal may wrap sentences
 				require.LessOrEqual(t, ansi.StringWidth(line), 44, "%q", line)
 			}

@@ -111,14 +111,14 @@ func flagLines(flags *pflag.FlagSet, names []string, width int) string {
 
 // byTopic returns a section for each topic that has some of the names, and a last one for the remaining names.
 func byTopic(topics []topic, noun string, names []string, list func(names []string) string) string {
-	text := ""
+	var text strings.Builder
 	for _, t := range topics {
 		own := slices.DeleteFunc(strings.Fields(t.names), func(n string) bool { return !slices.Contains(names, n) })
 		names = slices.DeleteFunc(names, func(n string) bool { return slices.Contains(own, n) })
-		text += section(t.title, list(own))
+		text.WriteString(section(t.title, list(own)))
 	}
-	if text != "" {
+	if text.String() != "" {
 		noun = "Other " + noun
 	}
-	return text + section(noun, list(names))
+	return text.String() + section(noun, list(names))
 }

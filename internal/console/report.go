@@ -21,8 +21,7 @@ func (c *Console) Report(ctx context.Context, err error) int {
 	if err == nil {
 		return exit.Done
 	}
-	var status exit.Status
-	if errors.As(err, &status) {
+	if status, ok := errors.AsType[exit.Status](err); ok {
 		return int(status)
 	}
 	label, arrow := "error:", "next:"

@@ -72,7 +72,7 @@ func itemsOf(lab *labs.Lab, steps []lesson.Step) ([]*item, error) {
 		return nil, err
 	}
 
-	items := []*item{{Step: lesson.Step{ID: diagramID, Title: lab.Title}}}
+	items := []*item{{ID: diagramID, Title: lab.Title}}
 	files := editedFiles{lab: lab, texts: map[string]string{}}
 	for _, s := range steps {
 		it := &item{Step: s, declared: declarationOf(lab, s), curve: builtin.CurveOf(lab.Format, s)}

@@ -15,7 +15,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 	"github.com/ddsctl/ddsctl/tui"
 	"github.com/ddsctl/ddsctl/tui/lessonport"
-	"github.com/ddsctl/ddsctl/tui/record"
 )
 
 const (
@@ -157,7 +156,7 @@ func sinceSetUp(r recording.Recording, it *item, seen []telemetry.Snapshot) []te
 func (p *part) frame(ctx context.Context, step moment.Step, seen []telemetry.Snapshot) slide.Block {
 	const lessonRows = 29 // the most without the dashboard's tabs
 	session := &tui.Session{Project: p.lab.Project.Name, Lab: p.lab.Slug, Replay: true}
-	session.Source = tui.Recording{Replay: record.Replay{Recorded: seen}, Steps: []moment.Played{{Step: step}}}
+	session.Source = tui.Recording{Recorded: seen, Steps: []moment.Played{{Step: step}}}
 	if p.lab.Format != nil {
 		session.Views, session.Outcome = p.lab.Format.Views, p.lab.Format.Outcome
 	}

@@ -238,9 +238,9 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 			r.OnImage(p)
 		}
 	}
-	options := launch.UpOptions{Scale: r.Scale, Helpers: helpers, UpOptions: lifecycle.UpOptions{
+	options := launch.UpOptions{Scale: r.Scale, Helpers: helpers,
 		ForceRecreate: r.ForceRecreate, NoWait: r.NoWait, DryRun: r.DryRun, KeepNodes: e.Kept,
-		FillVolume: copier.FillVolume(showCopying(progress))}}
+		FillVolume: copier.FillVolume(showCopying(progress))}
 	e.Result, err = ws.Launcher().Up(ctx, spec, options, steps)
 	if err == nil && e.Kept && !r.DryRun && e.Before.Condition == Stopped {
 		err = e.resumeOrphans(ctx, steps)

@@ -201,13 +201,14 @@ func describeContainers(lab *labs.Lab) (string, bool) {
 		return "", false
 	}
 
-	text := desired.Lab
+	var text strings.Builder
+	text.WriteString(desired.Lab)
 	for _, s := range desired.Services {
-		text += fmt.Sprintln(s.Name, s.Scale, s.Hash)
+		text.WriteString(fmt.Sprintln(s.Name, s.Scale, s.Hash))
 	}
 	for _, v := range desired.Volumes {
-		text += fmt.Sprintln(v.Name, v.Hash)
+		text.WriteString(fmt.Sprintln(v.Name, v.Hash))
 	}
 
-	return text, true
+	return text.String(), true
 }

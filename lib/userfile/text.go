@@ -30,8 +30,8 @@ func DecodeText(file []byte) (string, error) {
 	}
 
 	// Without its mark, UTF-16 can be valid UTF-8 that has a zero byte beside each letter.
-	if at := bytes.IndexByte(text, 0); at >= 0 {
-		return "", errorAfter(text[:at], "is not UTF-8 text: it has zero bytes, like UTF-16 without a byte order mark")
+	if before, _, ok := bytes.Cut(text, []byte{0}); ok {
+		return "", errorAfter(before, "is not UTF-8 text: it has zero bytes, like UTF-16 without a byte order mark")
 	}
 	if !utf8.Valid(text) {
 		_, at, _ := transform.Bytes(encoding.UTF8Validator, text)

@@ -161,7 +161,7 @@ func TestAnOptionHasItsLimits(t *testing.T) {
 		"kill a --share":                      {"1% 100%", "0 101%"},
 		"kill a --random --seed":              {"0 18446744073709551615", "-1 x"},
 	} {
-		for _, value := range strings.Fields(c.accepted + " " + c.refused) {
+		for value := range strings.FieldsSeq(c.accepted + " " + c.refused) {
 			_, err := Parse(strings.Fields(option + " " + value))
 			accepted := slices.Contains(strings.Fields(c.accepted), value)
 			assert.Equal(t, accepted, err == nil, "%s %s: %v", option, value, err)

@@ -49,14 +49,15 @@ func newWorld() *world {
 	w.add("w1", "ddsctl-wire", 1, engine.HelperWire)
 	w.nodes["r2"].NanoCPUs = 2e9
 	w.nodes["p1"].Mounts = []engine.BoundedMount{
-		{Mount: engine.Mount{Kind: engine.MountVolume, Target: "/data"}, Bound: 1 << 20},
-		{Mount: engine.Mount{Kind: engine.MountVolume, Target: "/logs"}},
+		{Kind: engine.MountVolume, Target: "/data", Bound: 1 << 20},
+		{Kind: engine.MountVolume, Target: "/logs"},
 	}
 	return w
 }
 
 func (w *world) add(id, service string, number int, helper string) {
-	d := &engine.Detail{Container: engine.Container{ID: id, Name: "lab-" + id, Service: service, Number: number, Phase: engine.PhaseRunning, Labels: map[string]string{}}, Started: w.now}
+	d := &engine.Detail{ID: id, Name: "lab-" + id, Service: service, Number: number, Phase: engine.PhaseRunning,
+		Labels: map[string]string{}, Started: w.now}
 	if helper != "" {
 		d.Labels[engine.LabelHelper] = helper
 	}

@@ -71,7 +71,7 @@ func TestADryRunChangesNothingAndFetchesNothing(t *testing.T) {
 	web := s.Project.Services["web"]
 	web.Image = "nowhere/at-all:1"
 	s.Project.Services["web"] = web
-	result, err := l.Up(t.Context(), s, launch.UpOptions{Helpers: &helper.Options{}, UpOptions: lifecycle.UpOptions{DryRun: true}}, launch.Show{})
+	result, err := l.Up(t.Context(), s, launch.UpOptions{Helpers: &helper.Options{}, DryRun: true}, launch.Show{})
 	require.NoError(t, err)
 	require.True(t, result.Changed())
 	require.True(t, slices.ContainsFunc(result.Outcomes, func(o plan.Outcome) bool { return o.Service == helper.WireService }), "%+v", result.Outcomes)

@@ -11,8 +11,8 @@ import (
 )
 
 func TestWhatStandsBesideAProjectTouchesNothingOfIt(t *testing.T) {
-	helper := types.ServiceConfig{Name: "helper"}
-	helper.Networks = map[string]*types.ServiceNetworkConfig{"shop_default": nil}
+	helper := types.ServiceConfig{Name: "helper",
+		Networks: map[string]*types.ServiceNetworkConfig{"shop_default": nil}}
 	helper.Image, helper.Labels = "helper", types.Labels{engine.LabelHelper: engine.HelperClient}
 	desired, err := Want(Spec{Lab: "shop", Project: &types.Project{Name: "shop", Services: types.Services{"helper": helper},
 		Networks: types.Networks{"shop_default": {Name: "shop_default", External: true}}}})

@@ -34,9 +34,9 @@ func drawProject(t *rapid.T, label string) *types.Project {
 }
 
 func drawService(t *rapid.T, label, name string, p *types.Project) types.ServiceConfig {
-	s := types.ServiceConfig{Name: name}
-	s.DependsOn = types.DependsOnConfig{}
-	s.Image = rapid.SampledFrom([]string{"a", "b"}).Draw(t, label+" image")
+	s := types.ServiceConfig{Name: name,
+		DependsOn: types.DependsOnConfig{},
+		Image:     rapid.SampledFrom([]string{"a", "b"}).Draw(t, label+" image")}
 	s.SetScale(rapid.IntRange(0, 3).Draw(t, label+" scale"))
 	test := types.HealthCheckTest{"CMD", "ok"}
 	s.HealthCheck = &types.HealthCheckConfig{Test: test}

@@ -99,7 +99,7 @@ func (r *restart) visit(c engine.Container) {
 	wait.Kind, wait.After, wait.Probes, wait.OneShot, wait.Restarts = WaitReady, []int{r.ready[c.ID]}, service.Probes, service.OneShot, service.Restarts
 	for _, id := range providersOf(c) {
 		if strings.Contains(c.Labels[LabelShares], ShareNetwork+"="+id) {
-			wait.Joins = append(wait.Joins, Join{Share: Share{Namespace: ShareNetwork}, ID: id})
+			wait.Joins = append(wait.Joins, Join{Namespace: ShareNetwork, ID: id})
 		}
 	}
 	r.ready[c.ID] = r.plan.add(wait)

@@ -183,9 +183,9 @@ type wanter struct {
 func (w *wanter) networks() {
 	for _, key := range w.spec.Project.NetworkNames() {
 		config := w.spec.Project.Networks[key]
-		n := Network{Key: key, External: bool(config.External)}
-		n.Name = cmp.Or(config.Name, w.desired.Project+"_"+key)
-		n.Config = config
+		n := Network{Key: key, External: bool(config.External),
+			Name:   cmp.Or(config.Name, w.desired.Project+"_"+key),
+			Config: config}
 		n.Hash = networkHash(n.Name, config)
 		n.Labels = w.labels(config.Labels, config.CustomLabels, map[string]string{
 			engine.LabelNetwork: key, engine.LabelConfigHash: n.Hash,
@@ -202,9 +202,9 @@ const labelVolumeHash = "ddsctl.config-hash"
 func (w *wanter) volumes() {
 	for _, key := range w.spec.Project.VolumeNames() {
 		config := w.spec.Project.Volumes[key]
-		v := Volume{Key: key, External: bool(config.External)}
-		v.Name = cmp.Or(config.Name, w.desired.Project+"_"+key)
-		v.Config = config
+		v := Volume{Key: key, External: bool(config.External),
+			Name:   cmp.Or(config.Name, w.desired.Project+"_"+key),
+			Config: config}
 		v.Hash = volumeHash(v.Name, config)
 		v.Labels = w.labels(config.Labels, config.CustomLabels, map[string]string{
 			engine.LabelVolume: key, labelVolumeHash: v.Hash,

@@ -33,7 +33,7 @@ func TestAFirewallThatRefusesDirectProbesDoesNotKeepANodeFromBeingReady(t *testi
 				return 0, err
 			}
 			wait := func(port uint16) error {
-				clock := &bounded{skipping: skipping{limit: lastPause}, attempts: 2}
+				clock := &bounded{limit: lastPause, attempts: 2}
 				waiter := New(b, Options{Dialer: refusing, Clock: clock})
 				return waiter.Wait(t.Context(), c.target, []Probe{{Kind: TCP, Port: port}})
 			}

@@ -17,7 +17,7 @@ func TestWithoutARouteAProgramOnLocalhostIsNotReady(t *testing.T) {
 			}
 			return 0, nil
 		}
-		clock := &bounded{skipping: skipping{limit: lastPause}, attempts: 2}
+		clock := &bounded{limit: lastPause, attempts: 2}
 		return New(b, Options{Clock: clock}).Wait(t.Context(), target, []Probe{{Kind: TCP, Port: 8080}})
 	}
 	const localhost = "0100007F"

@@ -93,7 +93,7 @@ func TestTheHealthcheckOfTheImageDecides(t *testing.T) {
 	probes := []Probe{{Kind: Healthcheck}}
 	b := newBox()
 	b.container = engine.Container{Phase: engine.PhaseRunning, Health: engine.HealthStarting}
-	clock := &bounded{skipping: skipping{limit: lastPause}, attempts: 3}
+	clock := &bounded{limit: lastPause, attempts: 3}
 	require.ErrorContains(t, New(b, Options{Clock: clock}).Wait(t.Context(), target, probes), "the first healthcheck has not succeeded yet")
 	require.Greater(t, len(b.inspected), 1)
 	for health, says := range map[engine.Health]string{engine.HealthUnhealthy: "failed several times", "": "neither the service nor its image has a healthcheck"} {
@@ -112,7 +112,7 @@ func TestTheBoundNamesWhatWasWaitedForAndTheLastFailure(t *testing.T) {
 		fmt.Fprint(stdout, "table is locked")
 		return 2, nil
 	}
-	clock := &bounded{skipping: skipping{limit: lastPause}, attempts: 5}
+	clock := &bounded{limit: lastPause, attempts: 5}
 	err := New(b, Options{Clock: clock}).Wait(t.Context(), target, []Probe{{Kind: Command, Command: []string{"mysql", "-e", "select 1"}, Bound: time.Hour}})
 	var timeout *TimeoutError
 	require.ErrorAs(t, err, &timeout)
@@ -125,7 +125,7 @@ func TestOnlyAnOptionalContainerIsGivenUpOnceTheEngineFindsItUnhealthy(t *testin
 		b := newBox()
 		b.container.Health = health
 		b.exec = func(int, []string, io.Writer) (int, error) { return 1, nil }
-		clock := &bounded{skipping: skipping{limit: lastPause}, attempts: 5}
+		clock := &bounded{limit: lastPause, attempts: 5}
 		own := target
 		own.Optional = isOptional
 		probe := Probe{Kind: Command, Command: []string{"false"}, Bound: time.Hour}
@@ -227,7 +227,8 @@ func TestTheContainersOwnAddressIsDialled(t *testing.T) {
 	b := newBox()
 	b.container.Addresses = at("172.30.0.2")
 	wait := func(bound int, p Probe) error {
-		return New(b, Options{Dialer: d, Clock: &bounded{skipping: skipping{limit: lastPause}, attempts: bound}}).Wait(t.Context(), target, []Probe{p})
+		return New(b, Options{Dialer: d, Clock: &bounded{limit: lastPause, attempts: bound}}).Wait(t.Context(), target,
+			[]Probe{p})
 	}
 	require.NoError(t, wait(3, Probe{Kind: TCP, Port: 80}))
 	require.Equal(t, []string{"172.30.0.2:80"}, d.asked)
@@ -289,7 +290,8 @@ func TestAPublishedPortThatClosesAtOnceIsNotReady(t *testing.T) {
 	}()
 	b := newBox()
 	b.container.Ports = []engine.Port{{Host: uint16(listener.Addr().(*net.TCPAddr).Port), Container: 6379, Protocol: "tcp"}}
-	err = New(b, Options{Clock: &bounded{skipping: skipping{limit: lastPause}, attempts: 3}}).Wait(t.Context(), target, []Probe{{Kind: TCP, Port: 6379}})
+	err = New(b, Options{Clock: &bounded{limit: lastPause, attempts: 3}}).Wait(t.Context(), target,
+		[]Probe{{Kind: TCP, Port: 6379}})
 	require.ErrorContains(t, err, "closed immediately")
 }
 
@@ -305,7 +307,7 @@ func TestWhereNothingLeadsInTheContainerLooksItself(t *testing.T) {
 		return 0, nil
 	}
 	wait := func(p Probe) error {
-		return New(b, Options{Clock: &bounded{skipping: skipping{limit: lastPause}, attempts: 2}}).Wait(t.Context(), target, []Probe{p})
+		return New(b, Options{Clock: &bounded{limit: lastPause, attempts: 2}}).Wait(t.Context(), target, []Probe{p})
 	}
 	require.NoError(t, wait(Probe{Kind: TCP, Port: 6379}))
 	require.ErrorContains(t, wait(Probe{Kind: TCP, Port: 8080}), "nothing is listening", "a connection is no listener")
@@ -332,7 +334,8 @@ func TestWhereTheImageHasNoShellDdsctlItselfLooks(t *testing.T) {
 				return missing()
 			}
 			wait := func(p Probe) error {
-				return New(b, Options{Clock: &bounded{skipping: skipping{limit: lastPause}, attempts: 2}}).Wait(t.Context(), target, []Probe{p})
+				return New(b, Options{Clock: &bounded{limit: lastPause, attempts: 2}}).Wait(t.Context(), target,
+					[]Probe{p})
 			}
 			require.NoError(t, wait(Probe{Kind: TCP, Port: 8080}))
 			require.ErrorContains(t, wait(Probe{Kind: TCP, Port: 80}), "nothing is listening")
@@ -364,7 +367,8 @@ func TestWhereNothingCanLookTheUserIsToldWhatToDo(t *testing.T) {
 		fmt.Fprint(stdout, "exec: /bin/sh: no such file or directory")
 		return 127, nil
 	}
-	err := New(b, Options{Clock: &bounded{skipping: skipping{limit: lastPause}, attempts: 2}}).Wait(t.Context(), target, []Probe{{Kind: HTTP, Port: 8080}})
+	err := New(b, Options{Clock: &bounded{limit: lastPause, attempts: 2}}).Wait(t.Context(), target,
+		[]Probe{{Kind: HTTP, Port: 8080}})
 	require.ErrorContains(t, err, "publish the port, or add a healthcheck to the service")
 }
 
@@ -372,7 +376,8 @@ func TestRefusedIsAnAnswer(t *testing.T) {
 	b := newBox()
 	b.container.Addresses = at("172.30.0.2")
 	refusing := &dialer{err: &net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}}
-	err := New(b, Options{Dialer: refusing, Clock: &bounded{skipping: skipping{limit: lastPause}, attempts: 4}}).Wait(t.Context(), target, []Probe{{Kind: TCP, Port: 1}})
+	err := New(b, Options{Dialer: refusing, Clock: &bounded{limit: lastPause, attempts: 4}}).Wait(t.Context(), target,
+		[]Probe{{Kind: TCP, Port: 1}})
 	require.ErrorIs(t, err, syscall.ECONNREFUSED)
 	require.Zero(t, b.execs, "nobody looks inside while the address answers")
 }

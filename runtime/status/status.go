@@ -182,8 +182,7 @@ func once(probes []ready.Probe, bound time.Duration) []ready.Probe {
 
 // problem returns what the failed probe observed, without the surrounding text.
 func problem(err error, probes []ready.Probe) string {
-	var timeout *ready.TimeoutError
-	if errors.As(err, &timeout) {
+	if timeout, ok := errors.AsType[*ready.TimeoutError](err); ok {
 		text := timeout.Waiting
 		if timeout.Last != nil {
 			text += ": " + innermost(timeout.Last).Error()

@@ -35,9 +35,9 @@ func somebodyElse(t *testing.T, c *docker.Client, name string) (redis.Conn, test
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, n.Remove(context.Background())) })
 	theirs, err := testcontainers.GenericContainer(ctx, testcontainers.GenericContainerRequest{
-		ContainerRequest: testcontainers.ContainerRequest{Image: "ddsctl/redis", Name: name, Networks: []string{n.Name}, ExposedPorts: []string{"6379/tcp"},
-			WaitingFor: wait.ForLog("Ready to accept connections").WithStartupTimeout(time.Minute)},
-		Started: true,
+		Image: "ddsctl/redis", Name: name, Networks: []string{n.Name}, ExposedPorts: []string{"6379/tcp"},
+		WaitingFor: wait.ForLog("Ready to accept connections").WithStartupTimeout(time.Minute),
+		Started:    true,
 	})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, theirs.Terminate(context.Background())) })

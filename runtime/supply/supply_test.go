@@ -314,11 +314,14 @@ func TestABuildSectionReachesTheEngine(t *testing.T) {
 	tools := types.ServiceConfig{Name: "tools"}
 	tools.Image, tools.PullPolicy = "p-tools", "daily"
 	project.Services["tools"] = tools
-	app := types.ServiceConfig{Name: "app"}
-	app.Platform = "linux/arm64"
-	app.Build = &types.BuildConfig{Context: filepath.Join(dir, "app"), Dockerfile: "../docker/Dockerfile", SSH: types.SSHConfig{{ID: "default"}},
-		Secrets: []types.ServiceSecretConfig{{Source: "pw"}, {Source: "token", Target: "npm"}}, CacheFrom: types.StringList{"old:3", "type=registry,ref=old:4", "type=gha"},
-		AdditionalContexts: types.Mapping{"base": "docker-image://debian:trixie-slim", "more": filepath.Join(dir, "more"), "tools": "service:tools", "other": "docker-image://old:3"}}
+	app := types.ServiceConfig{Name: "app",
+		Platform: "linux/arm64",
+		Build: &types.BuildConfig{Context: filepath.Join(dir, "app"), Dockerfile: "../docker/Dockerfile",
+			SSH:       types.SSHConfig{{ID: "default"}},
+			Secrets:   []types.ServiceSecretConfig{{Source: "pw"}, {Source: "token", Target: "npm"}},
+			CacheFrom: types.StringList{"old:3", "type=registry,ref=old:4", "type=gha"},
+			AdditionalContexts: types.Mapping{"base": "docker-image://debian:trixie-slim",
+				"more": filepath.Join(dir, "more"), "tools": "service:tools", "other": "docker-image://old:3"}}}
 	project.Services["app"] = app
 	var spec engine.BuildSpec
 	b.build = func(_ context.Context, s engine.BuildSpec) error { spec = s; return nil }

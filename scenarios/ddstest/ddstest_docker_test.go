@@ -86,8 +86,8 @@ func testAttach(t *testing.T, e *docker.Client) {
 
 	var ids []string
 	run := func(suffix string, labels map[string]string, aliases ...string) string {
-		service := types.ServiceConfig{}
-		service.Image = images["ddsctl/redis"]
+		service := types.ServiceConfig{
+			Image: images["ddsctl/redis"]}
 		id, err := e.CreateContainer(ctx, engine.ContainerSpec{Name: project + suffix, Service: service, Labels: labels,
 			Networks: []engine.Attachment{{Network: name, Aliases: aliases}}})
 		require.NoError(t, err)

@@ -71,8 +71,8 @@ func Start(t testing.TB, project string) *System {
 		expanded, _ := w.Expand() // only the hosts matter, and they have no variables
 		helpers.Targets, helpers.Files = append(helpers.Targets, expanded.Target...), append(helpers.Files, w.TLS.CAFile)
 	}
-	options := launch.UpOptions{Helpers: &helpers}
-	options.FillVolume = copier.FillVolume(s.logCopying)
+	options := launch.UpOptions{Helpers: &helpers,
+		FillVolume: copier.FillVolume(s.logCopying)}
 	result, err := s.launcher().Up(s.ctx, spec, options, s.progress())
 	for _, warning := range slices.Concat(files.Notes, copier.TakeNotes(), result.Warnings) {
 		t.Log("ddstest: " + warning)

@@ -36,9 +36,9 @@ func (l *tally) RecordHistory(ctx context.Context, spec drive.Spec, w io.Writer)
 	counter, asked := 0, 0
 	do := func(f history.Function, value string, outcome history.Type) {
 		key := spec.Prefix + "0"
-		end := recorder.Invoke(0, spec.Targets[0], history.Operation{Function: f, Key: key, Value: history.Of("1")})
+		end := recorder.Invoke(0, spec.Targets[0], history.Operation{Function: f, Key: key, Value: new("1")})
 		time.Sleep(10 * time.Millisecond)
-		end(outcome, history.Operation{Value: history.Of(value)}, nil)
+		end(outcome, history.Operation{Value: new(value)}, nil)
 	}
 	for begin := time.Now(); time.Since(begin) < spec.Duration.Std(); time.Sleep(90 * time.Millisecond) {
 		if ctx.Err() != nil {
@@ -138,7 +138,7 @@ func TestEvidenceThatWasTamperedWithIsJudgedByWhatItSays(t *testing.T) {
 	ex := historyTask(format.History{Model: "counter"})
 	_, evidence := counts(t, &tally{}, ex, "")
 	last := len(evidence.Checks[0].History) - 1
-	evidence.Checks[0].History[last].Value = history.Of("3")
+	evidence.Checks[0].History[last].Value = new("3")
 	require.Equal(t, expect.Fails, Grade(ex, evidence).Verdict)
 }
 
@@ -210,7 +210,9 @@ func TestTheEvidenceOfAnExerciseFitsIntoASubmission(t *testing.T) {
 	var text bytes.Buffer
 	recorder := history.NewRecorder(&text, nil)
 	for i := range 3000 { // as many operations as an exercise records
-		end := recorder.Invoke(i%5, "etcd://etcd-1:2379", history.Operation{Function: history.Write, Key: fmt.Sprint("exercise:19ab:", i%3), Value: history.Of(fmt.Sprint(i))})
+		end := recorder.Invoke(i%5, "etcd://etcd-1:2379",
+			history.Operation{Function: history.Write, Key: fmt.Sprint("exercise:19ab:", i%3),
+				Value: new(fmt.Sprint(i))})
 		end(history.OK, history.Operation{}, nil)
 	}
 	events, err := history.Decode(&text)
@@ -248,7 +250,7 @@ func TestAGradeThatTimedOutIsNotFinal(t *testing.T) {
 		recorder := history.NewRecorder(&recorded, nil)
 		var ends []func()
 		for client := range concurrent {
-			write := history.Operation{Function: history.Write, Key: "k", Value: history.Of(fmt.Sprint(client))}
+			write := history.Operation{Function: history.Write, Key: "k", Value: new(fmt.Sprint(client))}
 			end := recorder.Invoke(client, "", write)
 			ends = append(ends, func() { end(history.OK, write, nil) })
 		}
@@ -257,7 +259,7 @@ func TestAGradeThatTimedOutIsNotFinal(t *testing.T) {
 		}
 		for _, value := range []string{"0", "1"} { // no order of the writes explains both
 			end := recorder.Invoke(0, "", history.Operation{Function: history.Read, Key: "k"})
-			end(history.OK, history.Operation{Value: history.Of(value)}, nil)
+			end(history.OK, history.Operation{Value: new(value)}, nil)
 		}
 
 		sample := Sample{Recorded: true}

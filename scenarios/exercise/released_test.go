@@ -115,7 +115,7 @@ func lostAnswer(then format.Exercise, rules []format.Exercise, e Evidence) strin
 	case then.Predict == nil: // the checks are the same
 		return ""
 	case then.Predict.Number == nil:
-		for _, e.Answer = range strings.Fields(keyOf(then)) {
+		for e.Answer = range strings.FieldsSeq(keyOf(then)) {
 			if !slices.ContainsFunc(rules, passes) {
 				return "the choice " + e.Answer
 			}

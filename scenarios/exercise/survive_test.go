@@ -12,7 +12,7 @@ import (
 
 func TestTheWorstFaultDecidesWhetherALabSurvives(t *testing.T) {
 	outcome := func(target string, failed float64, level explore.Level) explore.Outcome {
-		return explore.Outcome{Trial: explore.Trial{Kind: "kill", Target: target}, Effects: []explore.Effect{{Figures: explore.Figures{Failed: failed}, Level: level}}}
+		return explore.Outcome{Kind: "kill", Target: target, Effects: []explore.Effect{{Failed: failed, Level: level}}}
 	}
 	fine, bad, unknown := outcome("a", 0.01, explore.None), outcome("b", 0.4, explore.Errors), outcome("c", 0, explore.Unknown)
 	stuck, recovered := fine, false

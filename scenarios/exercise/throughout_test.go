@@ -55,7 +55,7 @@ func TestThroughoutCountsTheErrorsBeforeTheCheck(t *testing.T) {
 		{"stopped", 900, 0, expect.Unknown, "no report of stopped"},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			lab := &countingLab{sandbox: sandbox{grows: true}, succeeded: c.succeeded, failed: c.failed}
+			lab := &countingLab{grows: true, succeeded: c.succeeded, failed: c.failed}
 			ex := migration(c.workload, "redis-1")
 			evidence, err := Collect(t.Context(), lab, ex, "", Options{Folder: fstest.MapFS{}})
 			require.NoError(t, err)

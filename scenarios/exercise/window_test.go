@@ -201,7 +201,7 @@ func TestACountEndsItsCheckOnceItHasPassedItsBound(t *testing.T) {
 		// After a command, the beginning of a window does not stand for the rest.
 		ex.Do.Checks[0].Steps = []format.Step{{Run: &format.Command{Node: "redis-1"}}}
 		ex.Do.Checks[0].Within = seconds(c.within)
-		lab := &ledger{shop: shop{rate: 100, failing: always(0)}, waited: c.waited, verified: c.verified}
+		lab := &ledger{rate: 100, failing: always(0), waited: c.waited, verified: c.verified}
 		result, waited := timed(t, lab, ex, "", Options{})
 		require.Equal(t, c.verdict, result.Verdict, name)
 		require.Equal(t, c.seconds, waited.Seconds(), name)
@@ -297,7 +297,7 @@ func TestOnlyWhatGivesNothingAwayHappensBeforeTheAnswer(t *testing.T) {
 	require.Zero(t, waited)
 
 	ex.Predict.Number.Measure = format.Measure{Command: &format.Command{Node: "redis-1"}}
-	lab = &shop{rate: 8, failing: always(0), sandbox: sandbox{grows: true}}
+	lab = &shop{rate: 8, failing: always(0), grows: true}
 	sample, _, waited = anticipated(t, lab, ex, func(func()) { require.Zero(t, lab.keys, "a command may change the lab") })
 	require.Equal(t, "100", sample.Output)
 	require.Zero(t, waited)

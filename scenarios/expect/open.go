@@ -18,7 +18,7 @@ import (
 func (c call) extremes() (low, high *period.Guess) {
 	const otherStatus, endless = 999, 24 * time.Hour
 	status, _ := strconv.Atoi(strings.ReplaceAll(c.labels["code"], "x", "0"))
-	low = &period.Guess{Outcome: due.Outcome{Status: otherStatus, By: c.labels["by"]}}
+	low = &period.Guess{Status: otherStatus, By: c.labels["by"]}
 	if c.metric.name == "share" {
 		low.By = "not " + low.By
 	}

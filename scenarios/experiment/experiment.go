@@ -51,8 +51,8 @@ func Designs(e format.Experiment) (designs []Design) {
 	}
 
 	return []Design{
-		{Candidate: format.Candidate{Label: "healthy"}, Spared: true},
-		{Candidate: format.Candidate{Label: e.Label, Should: format.EffectHarm}},
+		{Label: "healthy", Spared: true},
+		{Label: e.Label, Should: format.EffectHarm},
 	}
 }
 
@@ -61,7 +61,7 @@ const Placebo = "placebo"
 
 // PlaceboDesign says what is expected of the placebo.
 func PlaceboDesign() Design {
-	return Design{Candidate: format.Candidate{Label: Placebo, Should: format.EffectNone, Costs: format.CostSame}}
+	return Design{Label: Placebo, Should: format.EffectNone, Costs: format.CostSame}
 }
 
 // Trial is one failure against one design.

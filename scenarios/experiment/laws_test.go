@@ -118,7 +118,7 @@ func (s setting) trial(r readings) Trial {
 	window := s.service(r, r["visitors"], r["buyers"])
 	t := Trial{Ended: time.Unix(1, 0), Result: s.result(s.Experiment, r, window)}
 	t.Service, t.Onset = window, s.service(nil, r["onset"], 0)
-	t.Healthy = &Trial{Result: Result{Service: s.service(nil, r["healthy"], 0)}}
+	t.Healthy = &Trial{Service: s.service(nil, r["healthy"], 0)}
 
 	t.Checks = []Check{{Verdict: expect.Holds}}
 	if r["requirement"] > 0.5 {
@@ -212,7 +212,7 @@ func TestAnOutageIsAlwaysGrave(t *testing.T) {
 		v := Weigh(s.Experiment, s.trial(usual), s.trial(own))
 		require.True(t, v.Outcome == Harmed && v.Grave, "%q", v)
 
-		helps := Design{Candidate: format.Candidate{Should: format.EffectHelp}}
+		helps := Design{Should: format.EffectHelp}
 		confirmed, known := Confirms(s.Experiment, helps, s.trial(usual), s.trial(own))
 		require.True(t, known && !confirmed)
 	})

@@ -71,7 +71,7 @@ func TestEachEditHasOneRow(t *testing.T) {
 	assert.Equal(t, "+ limit 5 #2", run(`+limit: "5"`))
 	assert.Len(t, log, 3)
 
-	log = append(Log{{Trial: Trial{Design: "before"}, Version: "v1"}}, log...)
+	log = append(Log{{Design: "before", Version: "v1"}}, log...)
 	for n := range maxEdits {
 		run(fmt.Sprint("+wait: ", n))
 	}

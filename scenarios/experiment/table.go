@@ -55,7 +55,7 @@ func (t Table) Rows() (rows []Row) {
 	designs := Designs(t.Experiment)
 	for _, trial := range t.Trials {
 		if !slices.ContainsFunc(designs, func(d Design) bool { return d.Label == trial.Row() }) {
-			designs = append(designs, Design{Candidate: format.Candidate{Label: trial.Row()}})
+			designs = append(designs, Design{Label: trial.Row()})
 		}
 	}
 

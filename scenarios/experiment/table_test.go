@@ -13,7 +13,7 @@ import (
 )
 
 func measured(e format.Experiment, design string, value float64) Trial {
-	t := Trial{Design: design, Ended: time.Unix(1, 0), Result: Result{Value: value, Requests: 1000}}
+	t := Trial{Design: design, Ended: time.Unix(1, 0), Value: value, Requests: 1000}
 	t.Noise = noise(e, t.Result, 0)
 	return t
 }
@@ -245,7 +245,7 @@ func TestAReleasedExperimentPassesByItsOwnFigure(t *testing.T) {
 	control, fix := measured(e, "a", 3), measured(e, "b", 25)
 	fix.Service, control.Service = &Service{Backlog: 40}, &Service{}
 
-	confirmed, known := Confirms(e, Design{Candidate: format.Candidate{Should: format.EffectHelp}}, control, fix)
+	confirmed, known := Confirms(e, Design{Should: format.EffectHelp}, control, fix)
 
 	assert.True(t, confirmed && known)
 	assert.Equal(t, SlightlyBetter, Weigh(e, control, fix).Gain, "97 % have failed, and 75 % still do")

@@ -15,8 +15,9 @@ func killedDB(change func(*Result, *Outcome)) Result {
 	recovered := true
 	figures := Figures{Workload: "browse", P50: 0.01, P99: 0.02}
 	r := Result{Baseline: []Figures{figures}, Targets: []string{"api", "db", "worker"}, Invariants: []string{"no order is lost"},
-		Outcomes: []Outcome{{Trial: Trial{Kind: "kill", Target: "db", Fault: []string{"kill", "db"}}, Recovered: &recovered, Recovery: 3,
-			Effects: []Effect{{Figures: figures, Level: None}}}}}
+		Outcomes: []Outcome{{Kind: "kill", Target: "db", Fault: []string{"kill", "db"}, Recovered: &recovered,
+			Recovery: 3,
+			Effects:  []Effect{{Figures: figures, Level: None}}}}}
 	change(&r, &r.Outcomes[0])
 	return r
 }

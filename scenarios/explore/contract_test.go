@@ -87,7 +87,7 @@ func TestLateReportsAreNotMistakenForALabWithoutTraffic(t *testing.T) {
 
 func TestABusyMachineExplainsOnlyAnEffectOfItsOwnSize(t *testing.T) {
 	usual, waits := impact.Figures{P50: 0.001, P99: 0.002}, hostload.Disturbance{Typical: 0.03, Longest: 0.1}
-	slow := func(seconds float64) Effect { return Effect{Level: Slow, Figures: Figures{P50: seconds, P99: seconds}} }
+	slow := func(seconds float64) Effect { return Effect{Level: Slow, P50: seconds, P99: seconds} }
 
 	require.True(t, slow(0.05).isMachines(usual, waits))
 	require.False(t, slow(0.3).isMachines(usual, waits))

@@ -354,7 +354,7 @@ func TestFindingsBecomeScenariosAndComparisons(t *testing.T) {
 
 	better := r
 	better.Outcomes = slices.Clone(r.Outcomes)
-	better.Outcomes[0].Effects = []Effect{{Figures: Figures{Workload: "visitors"}, Level: None}}
+	better.Outcomes[0].Effects = []Effect{{Workload: "visitors", Level: None}}
 	changes := better.Since(r).Changes
 	require.Len(t, changes, 1)
 	require.Less(t, changes[0].Failed, -0.05)
@@ -362,7 +362,7 @@ func TestFindingsBecomeScenariosAndComparisons(t *testing.T) {
 
 func TestThePageShowsTextAsText(t *testing.T) {
 	r := Result{Project: "<b>", Baseline: []Figures{{Workload: "a&b"}}, Findings: []Finding{{Text: "<script>", Trial: Trial{Fault: []string{"kill", "web"}}}},
-		Outcomes: []Outcome{{Trial: Trial{Kind: "kill", Target: "web"}, Effects: []Effect{{Level: Errors, Figures: Figures{Failed: 0.3}}}}}}
+		Outcomes: []Outcome{{Kind: "kill", Target: "web", Effects: []Effect{{Level: Errors, Failed: 0.3}}}}}
 	var b bytes.Buffer
 	require.NoError(t, HTML(&b, r))
 	require.Contains(t, b.String(), "&lt;script&gt;")

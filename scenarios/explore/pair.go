@@ -38,7 +38,7 @@ func pairs(groups [][]string) []Trial {
 // singleKills returns the outcomes of killing each node of a pair alone, as far as this was tried.
 func (r Result) singleKills(pair Trial) []Outcome {
 	var found []Outcome
-	for _, name := range strings.Split(pair.Target, and) {
+	for name := range strings.SplitSeq(pair.Target, and) {
 		i := slices.IndexFunc(r.Outcomes, func(o Outcome) bool {
 			return o.killsOne() && (o.Target == name || slices.Contains(o.Like, name))
 		})

@@ -147,7 +147,8 @@ func TestTheLeaderIsTriedWhicheverMemberLeads(t *testing.T) {
 
 func TestAShortOutageIsComparedWithLessPrecision(t *testing.T) {
 	result := func(failed, low, high float64) Result {
-		return Result{Outcomes: []Outcome{{Trial: Trial{Kind: "kill", Target: "db"}, Effects: []Effect{{Figures: Figures{Workload: "shop", Failed: failed}, Low: low, High: high, Level: Errors}}}}}
+		return Result{Outcomes: []Outcome{{Kind: "kill", Target: "db",
+			Effects: []Effect{{Workload: "shop", Failed: failed, Low: low, High: high, Level: Errors}}}}}
 	}
 	require.Empty(t, result(0.44, 0, 1).Since(result(0.33, 0, 0.95)).Changes, "an election took a second longer")
 	require.Len(t, result(0.7, 0.2, 1).Since(result(0.33, 0, 0.95)).Changes, 1, "it took half of the time")

@@ -94,13 +94,13 @@ func errorWords(kinds map[string]float64) []string {
 
 // aftermathWords describes what remains after a fault, in sentences that start with ". ".
 func (o Outcome) aftermathWords() string {
-	text := ""
+	var text strings.Builder
 	restarted := slices.DeleteFunc(slices.Clone(o.Damage), Damage.lasting)
 	if len(restarted) > 0 {
-		text += ". " + joined(damageWords(restarted))
+		text.WriteString(". " + joined(damageWords(restarted)))
 	}
 	if o.broken() {
-		text += fmt.Sprintf(". Afterwards, the lab does not recover within %.0f s", o.Recovery)
+		fmt.Fprintf(&text, ". Afterwards, the lab does not recover within %.0f s", o.Recovery)
 		reasons := damageWords(slices.DeleteFunc(slices.Clone(o.Damage), func(d Damage) bool { return !d.lasting() }))
 		if o.Storm != nil {
 			reasons = slices.Insert(reasons, 0, fmt.Sprintf("%s sends %.0f times as many requests as before, because failed ones are repeated", o.Storm.Node, o.Storm.Factor))
@@ -109,13 +109,13 @@ func (o Outcome) aftermathWords() string {
 			reasons = causeWords(o.Causes, true)
 		}
 		if len(reasons) > 0 {
-			text += ": " + strings.Join(reasons, "; ")
+			text.WriteString(": " + strings.Join(reasons, "; "))
 		}
 	}
 	for _, v := range o.Violations {
-		text += fmt.Sprintf(". Afterwards, %q does not hold (measured: %s)", v.Invariant, v.Measured)
+		fmt.Fprintf(&text, ". Afterwards, %q does not hold (measured: %s)", v.Invariant, v.Measured)
 	}
-	return text
+	return text.String()
 }
 
 // blamed returns the nodes that the description of an outcome names, the damaged ones first.

@@ -82,9 +82,6 @@ type Event struct {
 	Error string `json:"error,omitempty"`
 }
 
-// Of returns a pointer to a value, for Operation.Value.
-func Of(value string) *string { return &value }
-
 // maxLine is the maximum length of a line in bytes.
 const maxLine = 1 << 20
 

@@ -32,9 +32,9 @@ func story(t *testing.T, lines ...string) []Event {
 			name, value, named := strings.Cut(word, "=")
 			switch {
 			case !named:
-				e.Value = Of(word)
+				e.Value = new(word)
 			case name == "expected":
-				e.Expected = Of(value)
+				e.Expected = new(value)
 			case name == "items":
 				e.Items = strings.Split(value, ",")
 			case name == "token":
@@ -256,13 +256,14 @@ func TestARecordedRegisterPassesAndABrokenOneIsCaughtAndDrawn(t *testing.T) {
 func TestASearchThatIsGivenUpIsUnknownAndHasNoPicture(t *testing.T) {
 	var events []Event
 	for client := range 14 { // all concurrent, with a read that no order explains: the search must try every order
-		events = append(events, Event{Type: Invoke, Client: client, Operation: Operation{Function: Write, Key: "x", Value: Of(fmt.Sprint(client))}})
+		events = append(events, Event{Type: Invoke, Client: client, Function: Write, Key: "x",
+			Value: new(fmt.Sprint(client))})
 	}
-	events = append(events, Event{Type: Invoke, Client: 99, Operation: Operation{Function: Read, Key: "x"}})
+	events = append(events, Event{Type: Invoke, Client: 99, Function: Read, Key: "x"})
 	for client := range 14 {
-		events = append(events, Event{Type: OK, Client: client, Time: time.Second, Operation: Operation{Function: Write}})
+		events = append(events, Event{Type: OK, Client: client, Time: time.Second, Function: Write})
 	}
-	events = append(events, Event{Type: OK, Client: 99, Time: time.Second, Operation: Operation{Function: Read, Value: Of("never")}})
+	events = append(events, Event{Type: OK, Client: 99, Time: time.Second, Function: Read, Value: new("never")})
 	var page bytes.Buffer
 	result, err := Check(events, Register, Options{Timeout: time.Nanosecond, Visualization: &page})
 	require.NoError(t, err)
@@ -304,10 +305,10 @@ func TestAtomicRegistersAreLinearizable(t *testing.T) {
 			case asked == nil:
 				o := Operation{Function: rapid.SampledFrom([]Function{Read, Write, CAS}).Draw(t, "function"), Key: "x"}
 				if o.Function != Read {
-					o.Value = Of(rapid.StringMatching("[abc]").Draw(t, "value"))
+					o.Value = new(rapid.StringMatching("[abc]").Draw(t, "value"))
 				}
 				if o.Function == CAS {
-					o.Expected = Of(rapid.StringMatching("[abc]").Draw(t, "expected"))
+					o.Expected = new(rapid.StringMatching("[abc]").Draw(t, "expected"))
 				}
 				under[client], done[client] = &o, false
 				events = append(events, Event{Type: Invoke, Client: client, Operation: o, Time: now})
@@ -366,7 +367,7 @@ func FuzzDecode(f *testing.F) {
 
 func TestTheLongestSilenceIsMeasured(t *testing.T) {
 	ms := time.Millisecond
-	write := Operation{Function: Write, Key: "x", Value: Of("1")}
+	write := Operation{Function: Write, Key: "x", Value: new("1")}
 	at := func(t Type, client int, when time.Duration) Event {
 		return Event{Type: t, Client: client, Operation: write, Time: when}
 	}
@@ -392,9 +393,9 @@ func TestWhatACounterLostIsAddedUpOverAllCounters(t *testing.T) {
 	moment := time.Duration(0)
 	do := func(key string, f Function, value string) {
 		moment += time.Millisecond
-		events = append(events, Event{Type: Invoke, Operation: Operation{Function: f, Key: key, Value: Of("1")}, Time: moment})
+		events = append(events, Event{Type: Invoke, Function: f, Key: key, Value: new("1"), Time: moment})
 		moment += time.Millisecond
-		events = append(events, Event{Type: OK, Operation: Operation{Function: f, Key: key, Value: Of(value)}, Time: moment})
+		events = append(events, Event{Type: OK, Function: f, Key: key, Value: new(value), Time: moment})
 	}
 	for _, key := range []string{"a", "b", "c"} {
 		for range 5 {

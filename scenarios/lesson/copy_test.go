@@ -46,8 +46,8 @@ func (w *workshop) Ask(ctx context.Context, prompt string) (string, error) {
 
 func inWorkshop(t *testing.T, input string, steps ...Step) (did, shown string) {
 	w := &workshop{
-		classroom: classroom{finished: map[string]bool{}, input: strings.Split(input, ",")},
-		saved:     make(chan struct{}, 1),
+		finished: map[string]bool{}, input: strings.Split(input, ","),
+		saved: make(chan struct{}, 1),
 	}
 	err := Player{Screen: w, Lab: w, Tasks: w, Bookmark: w, Stage: w}.Play(t.Context(), append(steps, Step{ID: "end"}))
 	require.ErrorIs(t, err, ErrStopped)
@@ -111,8 +111,8 @@ func TestATaskInALessonDoesNotAskForWhatTheLessonDoes(t *testing.T) {
 func TestATaskCanBeImprovedAfterItHasPassed(t *testing.T) {
 	ex := format.Exercise{ID: "t", Edit: &format.Edit{Files: []string{"a.conf"}, Checks: []format.Check{{}}}}
 	w := &workshop{
-		classroom: classroom{finished: map[string]bool{}, solved: true},
-		saved:     make(chan struct{}, 1),
+		finished: map[string]bool{}, solved: true,
+		saved: make(chan struct{}, 1),
 	}
 	w.input = []string{"SAVE", "SAVE", "r", "h", ""}
 

@@ -84,7 +84,7 @@ func (t *theatre) Perform(ctx context.Context, s Step) error {
 func (*theatre) Takes(s Step) time.Duration { return s.Pauses() }
 
 func perform(t *testing.T, c *classroom, steps []Step) (*theatre, error) {
-	stage := &theatre{classroom: classroom{input: c.input, fails: c.fails, finished: c.finished}}
+	stage := &theatre{input: c.input, fails: c.fails, finished: c.finished}
 	return stage, Player{Screen: stage, Lab: stage, Tasks: stage, Bookmark: stage, Stage: stage}.Play(t.Context(), steps)
 }
 

@@ -98,7 +98,7 @@ func commands(text string) []Step {
 func paragraphs(text string) []Step {
 	var steps []Step
 	fenced := false
-	for _, part := range strings.Split(text, "\n\n") {
+	for part := range strings.SplitSeq(text, "\n\n") {
 		part = strings.Trim(part, "\n")
 		if part == "" {
 			continue

@@ -2,6 +2,7 @@ package live_test
 
 import (
 	"context"
+	"maps"
 	"strings"
 	"sync"
 	"testing"
@@ -54,9 +55,7 @@ func TestAProjectOfSomebodyElsesIsReadAsItIsNow(t *testing.T) {
 	t.Cleanup(func() { require.NoError(t, e.Close()) })
 	start := func(service, number string, more map[string]string, env ...string) {
 		labels := map[string]string{engine.LabelProject: "shop", engine.LabelService: service, engine.LabelNumber: number}
-		for k, v := range more {
-			labels[k] = v
-		}
+		maps.Copy(labels, more)
 		spec := engine.ContainerSpec{Name: "shop-" + service + "-" + number, Project: "shop", NetworkMode: "none", Labels: labels}
 		spec.Service.Image, spec.Service.Environment = service, types.NewMappingWithEquals(env)
 		id, err := e.CreateContainer(t.Context(), spec)

@@ -118,8 +118,7 @@ func (c *check) all() {
 
 func (c *check) workloads() {
 	for i, spec := range c.s.Workloads {
-		var problems workload.Problems
-		if errors.As(spec.Validate(), &problems) {
+		if problems, ok := errors.AsType[workload.Problems](spec.Validate()); ok {
 			for _, p := range problems {
 				c.add(strict.Join(fmt.Sprintf("workloads[%d]", i), p.Field), "%s %s", strict.Last(p.Field), p.Text)
 			}

@@ -15,7 +15,8 @@ import (
 var update = flag.Bool("update", false, "rewrite comments.json")
 
 func TestTheCommentsAreThoseOfTheTypes(t *testing.T) {
-	folders := []string{"scenarios/script", "scenarios/figure", "scenarios/history/drive", "labs/code/workload", "labs/code/format"}
+	folders := []string{"scenarios/script", "scenarios/figure", "scenarios/history/drive", "labs/code/workload",
+		"labs/code/format"}
 	schematest.Comments(t, reflect.TypeFor[Scenario](), "../..", folders, *update)
 }
 

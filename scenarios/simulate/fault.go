@@ -113,7 +113,7 @@ func (p *player) putOnNodes(spec fault.Spec) ([]string, error) {
 	for i, n := range nodes {
 		touched[i] = p.world.nodes[n].name
 	}
-	return []string{p.stand(&standing{undo: each(end), Fault: telemetry.Fault{Kind: spec.Kind, Target: target, Nodes: touched}}, spec.For)}, nil
+	return []string{p.stand(&standing{undo: each(end), Kind: spec.Kind, Target: target, Nodes: touched}, spec.For)}, nil
 }
 
 // stand keeps a fault active for the given time. If the time is 0, the fault lasts until it is healed.

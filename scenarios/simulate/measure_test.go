@@ -33,7 +33,7 @@ func (l *lab) Start(_ context.Context, specs ...workload.Spec) ([]client.Status,
 }
 
 func (l *lab) Show(context.Context, bool) ([]client.Status, error) {
-	host := strings.Split(strings.TrimPrefix(l.now.Target[0], "redis://"), ":")[0]
+	host, _, _ := strings.Cut(strings.TrimPrefix(l.now.Target[0], "redis://"), ":")
 	took := l.took[host]
 	report := &traffic.Report{TotalSucceeded: 100, Succeeded: l.rate, Latency: telemetry.Latency{Count: 100, P50: took},
 		Histogram: []telemetry.Bucket{{UpTo: took, Count: 90}, {UpTo: 10 * took, Count: 10}}}

@@ -51,7 +51,7 @@ func (s *stall) gather(t telemetry.Traffic) (telemetry.Traffic, bool) {
 	t.Due = &due.Report{Start: s.began, From: s.since.Sub(s.began).Milliseconds(), To: now.Sub(s.began).Milliseconds()}
 	for kind, n := range s.failures {
 		t.Due.Ended = append(t.Due.Ended, due.Group{First: t.Due.From, Last: t.Due.To, Count: n,
-			Outcome: due.Outcome{Error: kind}})
+			Error: kind})
 		t.Errors[kind] = float64(n) / took.Seconds()
 		t.Failed += n
 	}

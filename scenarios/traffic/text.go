@@ -165,20 +165,21 @@ func statuses(counts map[string]uint64) string {
 func (w *writer) latencies(r Report) {
 	const column = 10
 	w.text.WriteByte('\n')
-	head := strings.Repeat(" ", labelWidth)
+	var head strings.Builder
+	head.WriteString(strings.Repeat(" ", labelWidth))
 	for _, name := range []string{"mean", "p50", "p90", "p95", "p99", "p99.9", "max"} {
-		head += pad(name, column)
+		head.WriteString(pad(name, column))
 	}
-	w.text.WriteString(strings.TrimRight(head, " ") + "\n")
+	w.text.WriteString(strings.TrimRight(head.String(), " ") + "\n")
 	row := func(label string, l telemetry.Latency) {
 		if l.Count == 0 {
 			return
 		}
-		var cells string
+		var cells strings.Builder
 		for _, v := range []float64{l.Mean, l.P50, l.P90, l.P95, l.P99, l.P999, l.Max} {
-			cells += pad(w.unit(numfmt.PreciseSeconds(v)), column)
+			cells.WriteString(pad(w.unit(numfmt.PreciseSeconds(v)), column))
 		}
-		w.line(label, "%s", strings.TrimRight(cells, " "))
+		w.line(label, "%s", strings.TrimRight(cells.String(), " "))
 	}
 	row("latency", r.Latency)
 	row("service", r.Service)

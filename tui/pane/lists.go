@@ -113,7 +113,8 @@ func Logs(r cell.Region, lines []LogLine, scroll *Scroll) {
 }
 
 // clockTime matches a date and time at the beginning of a log line. The list only shows hours, minutes and seconds.
-var clockTime = lazyre.New(`^\[?(?:time=)?"?\d{4}[-/]\d\d[-/]\d\d[T ](\d\d:\d\d:\d\d)(?:[.,]\d+)?(?: ?(?:Z|[+-]\d\d:?\d\d))?"?\]?`)
+var clockTime = lazyre.New(
+	`^\[?(?:time=)?"?\d{4}[-/]\d\d[-/]\d\d[T ](\d\d:\d\d:\d\d)(?:[.,]\d+)?(?: ?(?:Z|[+-]\d\d:?\d\d))?"?\]?`)
 
 // logText writes a log line from the column to which the list is scrolled, and highlights the marked text.
 func logText(r cell.Region, text string, scroll *Scroll, chosen bool) {

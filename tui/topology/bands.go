@@ -183,7 +183,7 @@ func (d *draft) shelve(plan layout.Plan, z size, width int) layout.Plan {
 			if x > 0 && x+w > width {
 				x, column, plan.H = 0, 0, plan.H+rows
 			}
-			plan.Boxes[i] = layout.Box{ID: it.id, Layer: column, Rect: cell.Rect{X: x, Y: plan.H, W: w, H: rows}}
+			plan.Boxes[i] = layout.Box{ID: it.id, Layer: column, X: x, Y: plan.H, W: w, H: rows}
 			plan.W = max(plan.W, x+w)
 			x, column = x+w+1, column+1
 		}

@@ -143,10 +143,10 @@ func TestALongPipelineContinuesInTheNextRow(t *testing.T) {
 	for _, stage := range [][3]string{{"", "client", "visits"}, {"", "visits", "visits"}, {"visits", "copier", "archive work"}, {"work", "filter", "people"},
 		{"people", "splitter", "eu world"}, {"eu world", "merger", "all"}, {"all", "sharder", "shard-0 shard-1 shard-2"}} {
 		r := &telemetry.Requests{Protocol: "kafka"}
-		for _, name := range strings.Fields(stage[0]) {
+		for name := range strings.FieldsSeq(stage[0]) {
 			r.Topics = append(r.Topics, telemetry.Topic{Name: name, Received: new(40.0), Lag: new(int64(3))})
 		}
-		for _, name := range strings.Fields(stage[2]) {
+		for name := range strings.FieldsSeq(stage[2]) {
 			r.Topics, wanted = append(r.Topics, telemetry.Topic{Name: name, Published: new(40.0)}), append(wanted, "≡ "+name, stage[1])
 		}
 		s.Nodes = append(s.Nodes, telemetry.Node{Name: stage[1], Service: stage[1]})

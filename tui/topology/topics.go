@@ -84,7 +84,7 @@ func (m *Memory) seeFlow(from, broker *node, seen telemetry.Topic, subscribes bo
 	t := m.topics[id]
 	if t == nil {
 		t, fresh = &topic{name: seen.Name, broker: broker.family, lag: -1, services: map[member]bool{}}, true
-		t.node = &node{Node: telemetry.Node{Name: id}, family: id, present: true, topic: t}
+		t.node = &node{Name: id, family: id, present: true, topic: t}
 		t.readers = map[string]usage{}
 		m.topics[id] = t
 	}

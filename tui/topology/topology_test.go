@@ -142,8 +142,8 @@ func TestEveryBoxIsHitByTheMouseWhereItIsDrawn(t *testing.T) {
 	_, _, v := watched(synth.ShardedRedis(), 2)
 	frame := draw(v, 100, 20, topology.Picture{Still: true})
 	for y, text := range strings.Split(frame, "\n") {
-		if i := strings.Index(text, "redis-3"); i >= 0 {
-			id, ok := v.Hit(len([]rune(text[:i])), y)
+		if before, _, ok := strings.Cut(text, "redis-3"); ok {
+			id, ok := v.Hit(len([]rune(before)), y)
 			require.True(t, ok)
 			require.Equal(t, "redis-3", id)
 			return

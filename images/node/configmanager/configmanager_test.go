@@ -108,11 +108,9 @@ func read(t *testing.T, file string) string {
 	return string(text)
 }
 
-func text(s string) *string { return &s }
-
 func TestAChangeReachesTheFileAndTheApplication(t *testing.T) {
 	s := &store{}
-	s.change(text("one"))
+	s.change(new("one"))
 	told := make(chan string, 100)
 	var file string
 	var ready sync.WaitGroup
@@ -125,7 +123,7 @@ func TestAChangeReachesTheFileAndTheApplication(t *testing.T) {
 	ready.Done()
 	<-wrote
 	require.Equal(t, "one", <-told, "the notification comes after the file was written")
-	s.change(text("two"))
+	s.change(new("two"))
 	<-wrote
 	require.Equal(t, "two", <-told)
 	files, err := os.ReadDir(filepath.Dir(file))
@@ -135,34 +133,34 @@ func TestAChangeReachesTheFileAndTheApplication(t *testing.T) {
 
 func TestWhatIsTheSameIsNotToldAgain(t *testing.T) {
 	s := &store{}
-	s.change(text("one"))
+	s.change(new("one"))
 	tells := make(chan struct{}, 100)
 	_, wrote := set(t, s, func(context.Context) error { tells <- struct{}{}; return nil })
 	<-wrote
-	s.change(text("one"))
-	s.change(text("two"))
+	s.change(new("one"))
+	s.change(new("two"))
 	<-wrote
 	require.Len(t, tells, 2)
 }
 
 func TestAKeyThatIsRemovedLeavesTheFile(t *testing.T) {
 	s := &store{}
-	s.change(text("one"))
+	s.change(new("one"))
 	file, wrote := set(t, s, nil)
 	<-wrote
 	s.change(nil)
-	s.change(text("two"))
+	s.change(new("two"))
 	<-wrote
 	require.Equal(t, "two", read(t, file))
 }
 
 func TestWhileTheStoreIsOutOfReachTheFileStaysAndLaterItCatchesUp(t *testing.T) {
 	s := &store{}
-	s.change(text("one"))
+	s.change(new("one"))
 	file, wrote := set(t, s, nil)
 	<-wrote
 	s.fall(true)
-	s.change(text("two")) // without an event
+	s.change(new("two")) // without an event
 	require.Never(t, func() bool { return read(t, file) != "one" }, 50*time.Millisecond, time.Millisecond)
 	s.fall(false)
 	require.EqualValues(t, 2, <-wrote)
@@ -171,7 +169,7 @@ func TestWhileTheStoreIsOutOfReachTheFileStaysAndLaterItCatchesUp(t *testing.T) 
 
 func TestWhatWasWrittenByHandIsSetRight(t *testing.T) {
 	s := &store{}
-	s.change(text("one"))
+	s.change(new("one"))
 	file, wrote := set(t, s, nil)
 	<-wrote
 	require.NoError(t, os.WriteFile(file, []byte("by hand"), 0o600))
@@ -181,7 +179,7 @@ func TestWhatWasWrittenByHandIsSetRight(t *testing.T) {
 
 func TestAnApplicationThatDoesNotHearIsToldAgain(t *testing.T) {
 	s := &store{}
-	s.change(text("one"))
+	s.change(new("one"))
 	var tries int
 	_, wrote := set(t, s, func(context.Context) error {
 		tries++
@@ -208,7 +206,7 @@ func TestCallTellsByAPost(t *testing.T) {
 
 func TestLagIsHowLongAChangeTakesToBeSeen(t *testing.T) {
 	s := &store{}
-	s.change(text("color: blue\n"))
+	s.change(new("color: blue\n"))
 	file, wrote := set(t, s, nil)
 	<-wrote
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

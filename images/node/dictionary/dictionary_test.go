@@ -35,7 +35,7 @@ func TestFactorsMultiplyToTheNumberAndAreSmallest(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(2, Most).Draw(t, "n")
 		product, before := 1, 2
-		for _, text := range strings.Split(Factors(n), "·") {
+		for text := range strings.SplitSeq(Factors(n), "·") {
 			p, err := strconv.Atoi(text)
 			require.NoError(t, err)
 			require.GreaterOrEqual(t, p, before)

@@ -31,8 +31,8 @@ const (
 // decidedBy returns the options of a barrier with the parts north and south. page is its Python program, if it has one.
 func decidedBy(t *testing.T, page string) join.Options {
 	t.Helper()
-	o := join.Options{Journal: filepath.Join(t.TempDir(), "j"), Parts: []string{"north", "south"}}
-	o.Late = barrier.Wait
+	o := join.Options{Journal: filepath.Join(t.TempDir(), "j"), Parts: []string{"north", "south"},
+		Late: barrier.Wait}
 	if page != "" {
 		t.Setenv("PYTHONPATH", "../../python/files")
 		python := ostest.Python(t, "import sys; print(sys.executable, end='')")

@@ -118,7 +118,7 @@ func (d doer) Do(context.Context, job.Job) (string, error) { return d() }
 // Two producers deliver their parts, and one of them fails at first. The barrier dies and restarts, and the next stage
 // does not respond at first.
 func TestEachJoinReachesTheNextStageOnce(t *testing.T) {
-	reports := ledger.New(ledger.Options{Same: "item", Idempotent: true, Behaviour: ledger.Behaviour{Lose: 0.5}})
+	reports := ledger.New(ledger.Options{Same: "item", Idempotent: true, Lose: 0.5})
 	next, _ := serve(t, reports.Serve)
 	// The barrier's address stays the same when the barrier is replaced.
 	var to atomic.Value
@@ -194,7 +194,7 @@ func TestAJoinIsAvailableAsText(t *testing.T) {
 
 func TestMetricsNameThePartsThatJoinsWaitFor(t *testing.T) {
 	at, _ := barrierOf(t, join.Options{Journal: filepath.Join(t.TempDir(), "j"), Parts: []string{"north", "south"}})
-	for _, name := range strings.Fields("a b c d e f g h") {
+	for name := range strings.FieldsSeq("a b c d e f g h") {
 		_, _ = ask(t, http.MethodPost, at+"/joins?name="+name, "")
 		_, _ = ask(t, http.MethodPut, at+"/joins/"+name+"/parts/north", "1")
 	}

@@ -47,7 +47,7 @@ func TestEachLostAnswerIsOneMoreLetterOrNone(t *testing.T) {
 	for _, keyed := range []bool{false, true} {
 		addresses := brokers(t)
 		url := sending(t, addresses, producer.Options{Keys: 10, Unkeyed: true})
-		mail := ledger.New(ledger.Options{Same: "event", Idempotent: true, Behaviour: ledger.Behaviour{Lose: 0.3}})
+		mail := ledger.New(ledger.Options{Same: "event", Idempotent: true, Lose: 0.3})
 		mailURL, _ := served(t, mail.Serve)
 		member(t, addresses, consumer.Options{Deliver: consumer.Post(mailURL+"/letters", keyed)})
 		r, err := counter.Audit(t.Context(), counter.AuditOptions{Producer: url, Seen: counter.Ledger(mailURL+"/letters", http.DefaultClient), Within: 3 * waitTimeout})

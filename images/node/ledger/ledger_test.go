@@ -110,7 +110,7 @@ func TestOneThatIsToldTwiceIsCountedAsADuplicateUnlessItsKeyIsKnown(t *testing.T
 }
 
 func TestALostAnswerIsWrittenDownAllTheSame(t *testing.T) {
-	l, url := served(t, Options{Behaviour: Behaviour{Lose: 1}, Same: "event"})
+	l, url := served(t, Options{Lose: 1, Same: "event"})
 	code, _ := post(t, url+"/sms", `{"event":"1"}`, "")
 	require.Zero(t, code, "the response is lost")
 	require.Equal(t, Counts{Records: 1, Distinct: 1, Lost: 1, Unexplained: -1}, l.Counts())
@@ -129,7 +129,7 @@ func TestWhoeverGoesBackIsCounted(t *testing.T) {
 }
 
 func TestWhatWasAskedForIsDoneAlthoughNobodyWaitsForIt(t *testing.T) {
-	l, url := served(t, Options{Behaviour: Behaviour{Latency: 50 * time.Millisecond}})
+	l, url := served(t, Options{Latency: 50 * time.Millisecond})
 	conn, err := net.Dial("tcp", strings.TrimPrefix(url, "http://"))
 	require.NoError(t, err)
 	_, err = fmt.Fprint(conn, "POST /sms HTTP/1.1\r\nHost: l\r\nContent-Length: 2\r\n\r\n{}")
@@ -150,7 +150,7 @@ func TestItForgetsWhatItIsToldToForget(t *testing.T) {
 }
 
 func TestItBehavesAsItIsTold(t *testing.T) {
-	l, url := served(t, Options{Behaviour: Behaviour{Errors: 1}})
+	l, url := served(t, Options{Errors: 1})
 	code, _ := post(t, url+"/sms", `{}`, "")
 	require.Equal(t, http.StatusServiceUnavailable, code)
 	require.Equal(t, Counts{Failed: 1}, l.Counts())
@@ -199,7 +199,7 @@ func TestTheMetricsAreTheCounts(t *testing.T) {
 func TestEachRequestIsCountedOnce(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		l := New(Options{Same: "event", Idempotent: true, Require: []string{"event"}, Seed: rapid.Uint64().Draw(t, "seed"),
-			Behaviour: Behaviour{Errors: rapid.Float64Range(0, 1).Draw(t, "errors")}})
+			Errors: rapid.Float64Range(0, 1).Draw(t, "errors")})
 		n := rapid.IntRange(0, 60).Draw(t, "requests")
 		events := map[string]bool{}
 		for range n {

@@ -90,8 +90,7 @@ func (s *Service) counted(handle func(r *http.Request, key string) (record, erro
 		key := r.PathValue("key")
 		found, err := handle(r, key)
 		code := http.StatusOK
-		var failed *failure
-		if errors.As(err, &failed) {
+		if failed, ok := errors.AsType[*failure](err); ok {
 			code, err = failed.code, fmt.Errorf("%s %w", key, failed.err)
 		} else if err != nil {
 			code = http.StatusServiceUnavailable

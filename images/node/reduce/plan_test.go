@@ -32,7 +32,7 @@ func TestANewPlannerAppliesToTheRunsThatHaveNoResultYet(t *testing.T) {
 
 	chain := printing(t, "0-1 1-2", "0-2 2-3", "0-3 3-4")
 	_, server = begin(t, folder, Options{Input: input, Shards: 4, Planner: chain})
-	for _, part := range strings.Fields("1-2 2-3 3-4 0-2 2-4 0-4") {
+	for part := range strings.FieldsSeq("1-2 2-3 3-4 0-2 2-4 0-4") {
 		require.NoError(t, do(t, server, "run-1."+part))
 	}
 	require.NoError(t, do(t, server, "run-2.0-1"))
@@ -41,7 +41,7 @@ func TestANewPlannerAppliesToTheRunsThatHaveNoResultYet(t *testing.T) {
 	_, server = begin(t, folder, Options{Input: input, Shards: 4})
 	code, _ := ask(t, http.MethodGet, server.URL+"/api/v1/items/run-2.2-4")
 	require.Equal(t, http.StatusNotFound, code, "a chain has no such step")
-	for _, part := range strings.Fields("1-2 2-3 3-4 0-2 0-3 0-4") {
+	for part := range strings.FieldsSeq("1-2 2-3 3-4 0-2 0-3 0-4") {
 		require.NoError(t, do(t, server, "run-2."+part))
 	}
 

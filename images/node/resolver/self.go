@@ -61,7 +61,7 @@ func reverse(ctx context.Context, server string, address netip.Addr) (names []st
 	if err != nil {
 		return nil, err
 	}
-	question := dnsmessage.Message{Header: dnsmessage.Header{ID: 1, RecursionDesired: true},
+	question := dnsmessage.Message{ID: 1, RecursionDesired: true,
 		Questions: []dnsmessage.Question{{Name: name, Type: dnsmessage.TypePTR, Class: dnsmessage.ClassINET}}}
 	message, err := question.Pack()
 	if err != nil {

@@ -123,8 +123,7 @@ func (s *Server) answer(w http.ResponseWriter, r *http.Request) {
 		s.vain.Inc()
 	}
 	code := http.StatusOK
-	var failed *failure
-	if errors.As(err, &failed) {
+	if failed, ok := errors.AsType[*failure](err); ok {
 		code = failed.code
 	}
 	s.requests.WithLabelValues(strconv.Itoa(code)).Inc()
@@ -135,12 +134,13 @@ func (s *Server) answer(w http.ResponseWriter, r *http.Request) {
 	if len(missing) > 0 {
 		s.incomplete.Inc()
 	}
-	text := s.options.Name + ": ok"
+	var text strings.Builder
+	text.WriteString(s.options.Name + ": ok")
 	for _, part := range missing {
-		text += ", " + part + ": missing"
+		text.WriteString(", " + part + ": missing")
 	}
 	w.Header().Set("X-Missing", cmp.Or(strings.Join(missing, ", "), "nothing"))
-	_, _ = fmt.Fprintln(w, text)
+	_, _ = fmt.Fprintln(w, text.String())
 }
 
 // failure is an error with the status of its response.

@@ -110,8 +110,8 @@ func (b *Board) addedFindings(s *student, a class.Assignment, marks []Mark, now 
 func (b *Board) addedFinding(a class.Assignment, at exerciseID, earned float64, when string) attention.Finding {
 	x, _ := b.course.exercise(at.lab, at.id)
 	name := at.lab + "/" + at.id
-	f := attention.Finding{Exercises: []string{name}, Points: float64(x.Worth) - earned}
-	f.Reason = attention.Reason{Kind: attention.Added, Why: "the exercise was added " + when}
+	f := attention.Finding{Exercises: []string{name}, Points: float64(x.Worth) - earned,
+		Reason: attention.Reason{Kind: attention.Added, Why: "the exercise was added " + when}}
 	var others []string
 	for _, other := range b.exercisesIn(a) {
 		if other != at && !b.course.isAddedAfter(other, a.Due) {

@@ -124,7 +124,7 @@ func (b *Board) withdrawnFindings(s *student, a class.Assignment, now time.Time)
 		if len(l.Versions) == 0 || len(l.Versions[len(l.Versions)-1].Exercises) > 0 {
 			continue
 		}
-		f := attention.Finding{Reason: attention.Reason{Kind: attention.Withdrawn, Assignment: a.Name}}
+		f := attention.Finding{Kind: attention.Withdrawn, Assignment: a.Name}
 		f.Why = "it is still open, but the class no longer offers your lab " + slug
 		f.Choices = []class.Choice{attention.Choice("when FOLDER has the lab again", "assign", "--labs", "FOLDER")}
 		if a.Due.IsZero() || a.Due.After(now) { // otherwise only extensions are left

@@ -22,7 +22,7 @@ func newClaim(r class.Record, id string) claim {
 	if r.Import == nil {
 		return c
 	}
-	c.file = &fromFile{Timing: class.Timing{At: r.Received, Since: r.Stored}, source: r.Import.Source, done: r.Time}
+	c.file = &fromFile{At: r.Received, Since: r.Stored, source: r.Import.Source, done: r.Time}
 	if timing, set := r.Import.Times[id]; set {
 		c.file.Timing = timing
 	}

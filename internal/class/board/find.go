@@ -27,12 +27,13 @@ func (v View) Named(who string) (Row, error) {
 	case 1:
 		return found[0], nil
 	}
-	text := fmt.Sprintf("%d students are called %q; use the ID:", len(found), who)
+	var text strings.Builder
+	fmt.Fprintf(&text, "%d students are called %q; use the ID:", len(found), who)
 	for _, row := range found {
-		text += fmt.Sprintf("\n  %s  %s", row.ID,
+		fmt.Fprintf(&text, "\n  %s  %s", row.ID,
 			strings.TrimSpace(Identifiers(row.Number, row.Accounts)+" "+row.Email))
 	}
-	return Row{}, errors.New(text)
+	return Row{}, errors.New(text.String())
 }
 
 // AllNamed returns the students with some names, each one once.

@@ -43,7 +43,7 @@ func overclaimed(points float64, j class.Judgement) judgement {
 }
 
 func verdict(v class.Verdict, words string, args ...any) judgement {
-	return judgement{Judgement: class.Judgement{Verdict: v, Why: fmt.Sprintf(words, args...)}}
+	return judgement{Verdict: v, Why: fmt.Sprintf(words, args...)}
 }
 
 // judged returns whether the evidence confirms a result. The verdict is empty if there is nothing to confirm or
@@ -51,7 +51,7 @@ func verdict(v class.Verdict, words string, args ...any) judgement {
 func (b *Board) judged(s *student, lab string, x versioned, known bool, r *result, points float64) judgement {
 	switch {
 	case r.byKey:
-		return judgement{Judgement: class.Judgement{Verdict: class.Confirmed}}
+		return judgement{Verdict: class.Confirmed}
 	case r.regraded && !r.finished.exists():
 		return judgement{}
 	case !r.finished.exists() && (known && r.state.Points < float64(x.Worth) || r.state.Points == 0):
@@ -78,7 +78,7 @@ func (b *Board) judged(s *student, lab string, x versioned, known bool, r *resul
 	j, done := b.course.judgedToday(lab, x.ID, r.proof.Evidence)
 	switch foreign := b.foreign(place{s.ID, lab, x.ID}, j); {
 	case !done:
-		return judgement{Judgement: class.Judgement{Verdict: class.Pending}}
+		return judgement{Verdict: class.Pending}
 	case j.Verdict != class.Confirmed:
 		return judgement{Judgement: j}
 	case j.LabVersion != x.version:

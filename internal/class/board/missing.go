@@ -18,7 +18,7 @@ func (b *Board) missingFindings(s *student, now time.Time) (list []attention.Fin
 			continue
 		}
 		list = append(list, attention.Finding{
-			Reason:  attention.Reason{Kind: attention.Missing, Assignment: a.Name, Why: b.whyMissing(s, a)},
+			Kind: attention.Missing, Assignment: a.Name, Why: b.whyMissing(s, a),
 			IsIdle:  len(s.seen) == 0 && len(b.unusableUploads(s)) == 0,
 			Choices: []class.Choice{attention.Choice("when you have a FILE with the work", "import", "FILE")},
 		})

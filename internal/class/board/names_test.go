@@ -49,7 +49,7 @@ func TestTheSearchFindsNamesAsTheyArePrintedAndTyped(t *testing.T) {
 
 func TestNamesakesGetAnIdentifierThatDiffers(t *testing.T) {
 	b := New(Course{})
-	b.Join(class.Student{ID: "1", Name: "Jan", Email: "family@example.org", Accounts: class.Accounts{CanvasID: "7"}})
+	b.Join(class.Student{ID: "1", Name: "Jan", Email: "family@example.org", CanvasID: "7"})
 	b.Join(class.Student{ID: "2", Name: "jan", Email: "family@example.org"})
 	b.Join(class.Student{ID: "3", Name: "Zoë", Number: "0042"})
 

@@ -46,7 +46,7 @@ func (b *Board) judgedPiece(s *student, lab, id, digest string, points float64) 
 	j, done := b.course.judgedToday(lab, id, digest)
 	switch {
 	case !done:
-		return judgement{Judgement: class.Judgement{Verdict: class.Pending}}
+		return judgement{Verdict: class.Pending}
 	case j.Verdict == class.Missing, j.Verdict == class.Unknown:
 		return judgement{Judgement: j}
 	case points > j.Points+limit:

@@ -177,7 +177,7 @@ type share struct {
 }
 
 func (s share) judgement(points float64) judgement {
-	return judgement{Judgement: class.Judgement{Verdict: class.Shared, Points: points, Why: s.why}, first: s.first}
+	return judgement{Verdict: class.Shared, Points: points, Why: s.why, first: s.first}
 }
 
 // shares finds out whether other students have submitted the same measurements as a student.

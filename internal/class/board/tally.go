@@ -29,7 +29,7 @@ func (b *Board) tallies(labs []string, people []*student) []Tally {
 
 	list := []Tally{}
 	for _, lab := range labs {
-		t := Tally{Count: Count{Name: lab}, Exercises: []Count{}}
+		t := Tally{Name: lab, Exercises: []Count{}}
 		t.Extra = len(b.assigned) > 0 && !slices.Contains(b.labsAssigned, lab)
 		for _, id := range without(b.exercises(lab), func(id string) bool { return !b.isInProgress(lab, id) }) {
 			a, _ := b.assigned.find(lab, id)

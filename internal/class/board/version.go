@@ -111,7 +111,7 @@ func (c Course) exerciseIn(lab, version, id string) (x versioned, known bool) {
 			return versioned{v.Exercises[i], version, v.HintCost, v.Right, v.Choice}, true
 		}
 	}
-	return versioned{Exercise: Exercise{ID: id}, version: version}, false
+	return versioned{ID: id, version: version}, false
 }
 
 // EvidenceVersion returns the version by which evidence is graded: the one that it names, or for an unlabelled lab the

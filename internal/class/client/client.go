@@ -37,8 +37,7 @@ func (r *Refusal) Error() string { return r.Text }
 
 // Later reports whether the same request may succeed later, because the server is unreachable or overloaded.
 func Later(err error) bool {
-	var refusal *Refusal
-	if errors.As(err, &refusal) {
+	if refusal, ok := errors.AsType[*Refusal](err); ok {
 		return refusal.Status == http.StatusTooManyRequests || refusal.Status >= 500
 	}
 	return err != nil

@@ -42,7 +42,7 @@ func TestAMemberFollowsTheServerToItsOtherAddresses(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, gone.Close())
 
-	m := Member{Joined: class.Joined{Class: "Class", ID: "0123456789abcdef", Name: "Ada", Secret: "s"}, Pin: pin,
+	m := Member{Class: "Class", ID: "0123456789abcdef", Name: "Ada", Secret: "s", Pin: pin,
 		Server: "https://" + gone.Addr().String(), Others: []string{"https://" + silent.Addr().String(), foreign, now}}
 	moved, c, contact, err := m.Reach(t.Context(), "")
 	require.NoError(t, err)
@@ -64,7 +64,7 @@ func TestARefusalOfTheContactIsReturned(t *testing.T) {
 		address, pin := serveContact(t, t.TempDir(), func(w http.ResponseWriter, _ *http.Request) {
 			w.WriteHeader(status)
 		})
-		m := Member{Joined: class.Joined{ID: "0123456789abcdef"}, Pin: pin, Server: address}
+		m := Member{ID: "0123456789abcdef", Pin: pin, Server: address}
 
 		_, _, _, err := m.Reach(t.Context(), "")
 		var refusal *Refusal

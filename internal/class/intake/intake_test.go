@@ -31,10 +31,10 @@ var (
 		Class: "Autumn", Made: made,
 		Assignments: []class.Assignment{{Name: "week-1", Exercises: []string{"sharded-redis"}, Due: due}},
 		Students: []class.Student{
-			{ID: "ada", Name: "Ada Lovelace", Group: "Team 1", Accounts: class.Accounts{Login: "a_love"}},
+			{ID: "ada", Name: "Ada Lovelace", Group: "Team 1", Login: "a_love"},
 			{ID: "zoe", Name: "Zoë van O'Neil-Smith", Email: "zoe@example.org"},
-			{ID: "hannah-1", Name: "Hannah Müller", Accounts: class.Accounts{CanvasID: "71"}},
-			{ID: "hannah-2", Name: "Hannah Müller", Accounts: class.Accounts{CanvasID: "72"}},
+			{ID: "hannah-1", Name: "Hannah Müller", CanvasID: "71"},
+			{ID: "hannah-2", Name: "Hannah Müller", CanvasID: "72"},
 			{ID: "second", Name: "A. L.", MergedInto: "ada"},
 		},
 	}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/classfile"
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/console"
@@ -22,7 +21,7 @@ func JoinWithFile(ctx context.Context, con *console.Console, file, name string, 
 	if err != nil {
 		return client.Member{}, err
 	}
-	m := client.Member{Joined: class.Joined{Class: posted.Name, Name: strings.TrimSpace(name)}}
+	m := client.Member{Class: posted.Name, Name: strings.TrimSpace(name)}
 	if name != "" {
 		if m.ID, err = posted.Find(name); err != nil {
 			return m, err

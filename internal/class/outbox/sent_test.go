@@ -120,7 +120,7 @@ func newStudent(t *testing.T) *student {
 	s.con = console.New(nil, &s.said, &s.said)
 	server := httptest.NewServer(s)
 	t.Cleanup(server.Close)
-	s.Member = client.Member{Joined: class.Joined{Class: "Autumn", ID: "0123456789abcdef"}, Server: server.URL}
+	s.Member = client.Member{Class: "Autumn", ID: "0123456789abcdef", Server: server.URL}
 	require.NoError(t, s.Save(member.File()))
 	return s
 }

@@ -95,7 +95,7 @@ var marker = lazyre.New(`^(?:\d+[.):]?|[-*•]) `)
 // student returns the values of a row.
 func (l *layout) student(r row) class.Listed {
 	one := class.Listed{Line: r.line, Number: l.id(r, number), Email: l.id(r, email),
-		Accounts: class.Accounts{Login: l.id(r, login), CanvasID: l.id(r, canvasID)}}
+		Login: l.id(r, login), CanvasID: l.id(r, canvasID)}
 	if id := l.cell(r, classID); class.StudentID(id) {
 		one.Student = id
 	}

@@ -134,8 +134,10 @@ func TestAnExportThatIsImportedAgainChangesNothing(t *testing.T) {
 	students := []class.Student{
 		{Name: "Test;=3+3", Number: "0042"}, {Name: "=1+1", Email: "eve@example.org", Group: "-1"}, {Name: "'t Hooft", Number: "2", Group: "Lab A"},
 		{Name: "Lovelace, Ada", Number: "3", Group: "lab a"}, {Name: "Martin King, Jr.", Family: "King", Number: "4"}, {Name: "Guest"}, {Name: "Total: 3"},
-		{Name: "John Smith", Accounts: class.Accounts{Login: "jsmith1", CanvasID: "3"}}, {Name: "John Smith", Accounts: class.Accounts{Login: "jsmith2"}}, {Name: "John Smith"},
-		{Name: "Grace", Email: "grace@example.org", Accounts: class.Accounts{Login: "gh1@example.org"}}, {Name: "نمونه\u200cزاده", Number: "5", Group: "گروه\u200cها"},
+		{Name: "John Smith", Login: "jsmith1", CanvasID: "3"}, {Name: "John Smith", Login: "jsmith2"},
+		{Name: "John Smith"},
+		{Name: "Grace", Email: "grace@example.org", Login: "gh1@example.org"},
+		{Name: "نمونه\u200cزاده", Number: "5", Group: "گروه\u200cها"},
 	}
 	for i := range students {
 		students[i].ID = fmt.Sprintf("%016x", i)

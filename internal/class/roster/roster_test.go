@@ -66,12 +66,19 @@ func TestListsOfUniversitiesAreRead(t *testing.T) {
 		"Moodle in Spanish":     {[]byte("Nombre;Apellido(s);Número de ID;Dirección de correo;Grupos\nAda;Lovelace;1815;ada@example.org;Group A, Group B\n"), ada},
 		"Canvas' gradebook": {[]byte("Student,ID,SIS User ID,SIS Login ID,Section,Homework 1 (7),Final Score\n    Points Possible,,,,,10,(read only)\n" +
 			"\"Lovelace, Ada\",9001,1815,ada@example.org,\"Group A, Group B\",7,70\n\"Student, Test\",9002,,0badc0ffee,\"Group A, Group B\",,\n"),
-			[]class.Listed{{Line: 3, Name: "Ada Lovelace", Number: "1815", Email: "ada@example.org", Group: "Group A, Group B", Accounts: class.Accounts{Login: "ada@example.org", CanvasID: "9001"}}}},
+			[]class.Listed{{Line: 3, Name: "Ada Lovelace", Number: "1815", Email: "ada@example.org",
+				Group: "Group A, Group B", Login: "ada@example.org", CanvasID: "9001"}}},
 		"Blackboard's gradebook": {encoded(t, unicode.LittleEndian, unicode.UseBOM, "\"Last Name\"\t\"First Name\"\t\"Username\"\t\"Student ID\"\t\"Last Access\"\t\"Week 1 [Total Pts: 10]\"\n"+
-			"\"Lovelace\"\t\"Ada\"\t\"alove\"\t\"1815\"\t\"2026-10-01\"\t\"7\"\n"), []class.Listed{{Line: 2, Name: "Ada Lovelace", Number: "1815", Accounts: class.Accounts{Login: "alove"}}}},
-		"Blackboard without student IDs": {[]byte("Last Name,First Name,Username,Student ID\nLovelace,Ada,alove,\n"), []class.Listed{{Line: 2, Name: "Ada Lovelace", Accounts: class.Accounts{Login: "alove"}}}},
-		"Brightspace":                    {[]byte("OrgDefinedId,Last Name,First Name,Email,End-of-Line Indicator\n#1815,Lovelace,Ada,ada@example.org,#\n"), []class.Listed{{Line: 2, Name: "Ada Lovelace", Number: "1815", Email: "ada@example.org"}}},
-		"HIS":                            {[]byte("startHISsheet\nmtknr;sortname;nachname;vorname;bewertung\n1815;Lovelace,Ada;Lovelace;Ada;\nendHISsheet\n"), []class.Listed{{Line: 3, Name: "Ada Lovelace", Number: "1815"}}},
+			"\"Lovelace\"\t\"Ada\"\t\"alove\"\t\"1815\"\t\"2026-10-01\"\t\"7\"\n"),
+			[]class.Listed{{Line: 2, Name: "Ada Lovelace", Number: "1815", Login: "alove"}}},
+		"Blackboard without student IDs": {[]byte("Last Name,First Name,Username,Student ID\nLovelace,Ada,alove,\n"),
+			[]class.Listed{{Line: 2, Name: "Ada Lovelace", Login: "alove"}}},
+		"Brightspace": {[]byte("OrgDefinedId,Last Name,First Name,Email,End-of-Line Indicator\n" +
+			"#1815,Lovelace,Ada,ada@example.org,#\n"),
+			[]class.Listed{{Line: 2, Name: "Ada Lovelace", Number: "1815", Email: "ada@example.org"}}},
+		"HIS": {[]byte("startHISsheet\nmtknr;sortname;nachname;vorname;bewertung\n" +
+			"1815;Lovelace,Ada;Lovelace;Ada;\nendHISsheet\n"),
+			[]class.Listed{{Line: 3, Name: "Ada Lovelace", Number: "1815"}}},
 		"CAMPUSonline": {[]byte("REGISTRATION_NUMBER_OF_STUDENT;FAMILY_NAME_OF_STUDENT;FIRST_NAME_OF_STUDENT;EMAIL_ADDRESS_OF_STUDENT;GRADE\n01815;Lovelace;Ada;ada@example.org;\n"),
 			[]class.Listed{{Line: 2, Name: "Ada Lovelace", Number: "01815", Email: "ada@example.org"}}},
 		"German, CSV UTF-8":      {german, jurgen},

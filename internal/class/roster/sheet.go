@@ -77,8 +77,8 @@ func sheets(file []byte) (all []table, err error) {
 	targets := map[string]string{}
 	for _, l := range links.Links {
 		targets[l.ID] = strings.TrimPrefix(path.Join("/xl", l.Target), "/")
-		if strings.HasPrefix(l.Target, "/") {
-			targets[l.ID] = strings.TrimPrefix(l.Target, "/")
+		if after, ok := strings.CutPrefix(l.Target, "/"); ok {
+			targets[l.ID] = after
 		}
 	}
 	for i, s := range book.Sheets {

@@ -261,8 +261,7 @@ func read(w http.ResponseWriter, r *http.Request, most int64, into any) error {
 
 func (s *Server) malformed(w http.ResponseWriter, r *http.Request, e Entry, err error) {
 	status := http.StatusBadRequest
-	var large *http.MaxBytesError
-	if errors.As(err, &large) {
+	if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
 		status = http.StatusRequestEntityTooLarge
 	}
 	e.Detail = "malformed" // the error may contain any input, even a token

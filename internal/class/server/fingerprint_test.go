@@ -18,7 +18,7 @@ import (
 // common returns how many fingerprints two pieces of evidence have in common.
 func common(a, b class.Judgement) int {
 	n := 0
-	for _, print := range strings.Fields(a.Measured) {
+	for print := range strings.FieldsSeq(a.Measured) {
 		if slices.Contains(strings.Fields(b.Measured), print) {
 			n++
 		}

@@ -65,14 +65,14 @@ func (s *Server) joinSteps(w http.ResponseWriter, r *http.Request) {
 		return link.Server + "/download/" + s.downloadKey(f) + "/" + url.PathEscape(f.Name)
 	}
 	steps := joinSteps{
-		StudentShell: StudentShell{StudentSystem: system, URL: address, SelfSigned: link.Pin != ""},
-		Systems:      StudentSystems(),
-		Offered:      s.offered(),
-		Programs:     s.options.Downloads.Programs(system.OS, system.Arch),
-		Images:       s.options.Downloads.Images(system.Arch),
-		Student:      student,
-		Name:         r.PostFormValue("name"),
-		Lab:          FirstLab(assignments, s.options.Offers, s.options.Now()),
+		StudentSystem: system, URL: address, SelfSigned: link.Pin != "",
+		Systems:  StudentSystems(),
+		Offered:  s.offered(),
+		Programs: s.options.Downloads.Programs(system.OS, system.Arch),
+		Images:   s.options.Downloads.Images(system.Arch),
+		Student:  student,
+		Name:     r.PostFormValue("name"),
+		Lab:      FirstLab(assignments, s.options.Offers, s.options.Now()),
 	}
 	switch name, err := class.Name(steps.Name); {
 	case student.ID != "":

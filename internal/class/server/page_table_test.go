@@ -6,15 +6,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"github.com/ddsctl/ddsctl/internal/class/board"
 )
 
 func TestALargeClassIsSortedAndSearchedAcrossItsPages(t *testing.T) {
 	show := func(address string) table {
 		var rows []deskRow
 		for i := range 250 {
-			rows = append(rows, deskRow{Row: board.Row{Name: fmt.Sprint("Zoë ", i), Points: float64(i)}, position: i})
+			rows = append(rows, deskRow{Name: fmt.Sprint("Zoë ", i), Points: float64(i), position: i})
 		}
 		u, err := url.Parse(address)
 		require.NoError(t, err)
@@ -32,7 +30,7 @@ func TestAGroupIsChosenOrSearchedByItsName(t *testing.T) {
 	show := func(query url.Values) (names string, groups []string) {
 		var rows []deskRow
 		for i, group := range []string{"A", "a and B", "Group 1", "Group 10, B", ""} {
-			rows = append(rows, deskRow{Row: board.Row{Name: fmt.Sprint("Ada ", i), Group: group}, position: i})
+			rows = append(rows, deskRow{Name: fmt.Sprint("Ada ", i), Group: group, position: i})
 		}
 		table := tableOf(rows, query)
 		for _, r := range table.Shown {

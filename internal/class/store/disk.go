@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 
 	"go.etcd.io/etcd/client/pkg/v3/fileutil"
@@ -65,14 +66,15 @@ func reportFatal(dir string) []zap.Option {
 
 // OnWrite implements zapcore.CheckWriteHook.
 func (w lastWords) OnWrite(entry *zapcore.CheckedEntry, fields []zapcore.Field) {
-	cause := entry.Message
+	var cause strings.Builder
+	cause.WriteString(entry.Message)
 	for _, field := range fields {
 		if err, ok := field.Interface.(error); ok {
-			cause += ": " + err.Error()
+			cause.WriteString(": " + err.Error())
 		}
 	}
 
-	fmt.Fprintf(w.out, "error: the database of the class in %s has failed: %s\n", w.dir, cause)
+	fmt.Fprintf(w.out, "error: the database of the class in %s has failed: %s\n", w.dir, cause.String())
 	fmt.Fprintln(w.out, "next:  if the disk is full, free some space and repeat the command; "+
 		"otherwise see etcd.log in that folder, or use `ddsctl class restore`")
 	w.exit(1)

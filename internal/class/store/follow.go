@@ -141,7 +141,7 @@ func (s *Store) tell(kv *mvccpb.KeyValue, deleted bool, tell func(Change)) error
 	case kind == "submission" && len(parts) == 3:
 		return say(kv, func(list *[]class.SetMark) { tell(Change{Set: &SetMarks{parts[0], *list}}) })
 	case kind == "submission" && len(parts) == 5:
-		p := Piece{Student: parts[0], Matter: Matter{Lab: parts[2], Exercise: parts[3], Digest: parts[4]}}
+		p := Piece{Student: parts[0], Lab: parts[2], Exercise: parts[3], Digest: parts[4]}
 		return say(kv, func(j *class.Judgement) { tell(Change{Judged: &StoredJudgements{Piece: p, Judgement: *j}}) })
 	case kind == "student" && len(parts) == 1:
 		return say(kv, func(who *class.Student) { tell(Change{Joined: who}) })

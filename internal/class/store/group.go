@@ -216,9 +216,8 @@ func passing(err error) bool {
 	if errors.Is(err, context.DeadlineExceeded) {
 		return true
 	}
-	var etcd rpctypes.EtcdError
 	code := status.Code(err)
-	if errors.As(err, &etcd) {
+	if etcd, ok := errors.AsType[rpctypes.EtcdError](err); ok {
 		code = etcd.Code()
 	}
 	switch code {

@@ -99,11 +99,12 @@ func (s *Store) Close() error {
 }
 
 func (s *Store) key(parts ...string) string {
-	key := s.prefix
+	var key strings.Builder
+	key.WriteString(s.prefix)
 	for _, p := range parts {
-		key += "/" + url.PathEscape(p)
+		key.WriteString("/" + url.PathEscape(p))
 	}
-	return key
+	return key.String()
 }
 
 // Class returns the stored class. found is false if there is none.

@@ -61,7 +61,7 @@ type classServeOptions struct {
 }
 
 func newServeCommand(con *console.Console) *cobra.Command {
-	o := classServeOptions{Config: host.Config{Data: classData()}}
+	o := classServeOptions{Data: classData()}
 	cmd := &cobra.Command{
 		Use:   "serve",
 		Short: "Serve a class, with a page that shows its progress",

@@ -26,7 +26,7 @@ type classExportOptions struct {
 }
 
 func newExportCommand(con *console.Console) *cobra.Command {
-	o := classExportOptions{Request: gradebook.Request{Format: "json"}}
+	o := classExportOptions{Format: "json"}
 	formats := gradebook.ChoiceNames()
 	cmd := &cobra.Command{
 		Use:   "export",

@@ -166,7 +166,7 @@ func classReturn(ctx context.Context, con *console.Console, link client.Link, id
 	if err != nil {
 		return err
 	}
-	m := client.Member{Joined: class.Joined{ID: id, Secret: key}, Server: link.Server, Pin: link.Pin}
+	m := client.Member{ID: id, Secret: key, Server: link.Server, Pin: link.Pin}
 	c, err := m.Open()
 	if err != nil {
 		return err

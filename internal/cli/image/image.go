@@ -223,7 +223,7 @@ func imageDocs(con *console.Console, args []string) error {
 
 // firstSentence returns the first sentence below the title of a Markdown text.
 func firstSentence(text string) string {
-	for _, paragraph := range strings.Split(text, "\n\n") {
+	for paragraph := range strings.SplitSeq(text, "\n\n") {
 		paragraph = strings.Join(strings.Fields(paragraph), " ")
 		if paragraph == "" || strings.HasPrefix(paragraph, "#") {
 			continue

@@ -125,8 +125,7 @@ func update(ws *workspace.Workspace, cmd *cobra.Command, lab workspace.Lab, befo
 		*now = was
 	}
 	err := bringUp(cmd.Context(), ws, o, false)
-	var unread workspace.UnreadableError
-	if !errors.As(err, &unread) {
+	if _, ok := errors.AsType[workspace.UnreadableError](err); !ok {
 		return err
 	}
 	err = fmt.Errorf("read the files of %s again: %w", was.Name, err)

@@ -83,7 +83,7 @@ func labRestart(ctx context.Context, ws *workspace.Workspace, cmd *cobra.Command
 
 func tellRestart(con *console.Console, o restartOptions, result lifecycle.Result) error {
 	if o.dryRun {
-		for _, line := range strings.Split(strings.TrimSpace(result.Plan.String()), "\n") {
+		for line := range strings.SplitSeq(strings.TrimSpace(result.Plan.String()), "\n") {
 			con.Say("would %s", line)
 		}
 	} else {

@@ -171,7 +171,7 @@ func sayPlan(con *console.Console, result lifecycle.Result) {
 		con.Say("%s: nothing to change", result.Project)
 		return
 	}
-	for _, line := range strings.Split(strings.TrimSpace(result.Plan.String()), "\n") {
+	for line := range strings.SplitSeq(strings.TrimSpace(result.Plan.String()), "\n") {
 		con.Say("would %s", line)
 	}
 }

@@ -11,7 +11,7 @@ import (
 )
 
 func newSimulateCommand(ws *workspace.Workspace) *cobra.Command {
-	o := scenario.SimulateOptions{Options: scenario.Options{Format: string(output.Table)}, Within: "15%"}
+	o := scenario.SimulateOptions{Format: string(output.Table), Within: "15%"}
 	cmd := &cobra.Command{
 		Use:   "simulate SCENARIO|FILE",
 		Short: "Simulate a scenario in virtual time, without containers",

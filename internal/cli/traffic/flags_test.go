@@ -48,8 +48,9 @@ func TestFlagsBecomeAWorkload(t *testing.T) {
 }
 
 func TestAWorkloadGoesOnByEitherWord(t *testing.T) {
-	for args, want := range map[string]*bool{"--rate 5": nil, "--pause": ptr(true), "--resume": ptr(false), "--pause=false --rate 5": ptr(false),
-		"--resume=false": ptr(true)} {
+	for args, want := range map[string]*bool{"--rate 5": nil, "--pause": new(true), "--resume": new(false),
+		"--pause=false --rate 5": new(false),
+		"--resume=false":         new(true)} {
 		cmd := newSetCommand(workspace.New(workspace.Config{}, console.New(nil, nil, nil)))
 		var o trafficSetOptions
 		cmd.ResetFlags()
@@ -60,8 +61,6 @@ func TestAWorkloadGoesOnByEitherWord(t *testing.T) {
 		require.Equal(t, want, change.Pause, args)
 	}
 }
-
-func ptr[T any](v T) *T { return &v }
 
 func TestTheFirstWordIsTheLabWhereItNamesOne(t *testing.T) {
 	labs := []workspace.Lab{{Name: "shop", Slug: "sharded-redis"}}

@@ -77,7 +77,7 @@ func TestTheLiveDisplayNeverWrapsAndKeepsWhatEnded(t *testing.T) {
 	p.Update("b", strings.Repeat("long ", 20), Working, "\x1b[31mred\nlines")
 	p.Close()
 
-	for _, line := range strings.Split(strings.TrimRight(out.String(), "\n"), "\n") {
+	for line := range strings.SplitSeq(strings.TrimRight(out.String(), "\n"), "\n") {
 		require.LessOrEqual(t, len([]rune(line)), 20+len("\x1b[10A\x1b[J"), "line %q", line)
 	}
 	require.Contains(t, out.String(), "redis-1")

@@ -21,7 +21,7 @@ func TestOnANarrowTerminalTheWidestColumnGivesWay(t *testing.T) {
 		var out bytes.Buffer
 		require.NoError(t, Print(&out, Table, nil, Rows{Width: width, Header: []string{"NAME", "TEXT", "STATE"},
 			Cells: [][]string{{"redis-1", strings.Repeat("x", 100), "\x1b[32mready\x1b[m"}}}))
-		for _, line := range strings.Split(strings.TrimSpace(out.String()), "\n") {
+		for line := range strings.SplitSeq(strings.TrimSpace(out.String()), "\n") {
 			require.LessOrEqual(t, ansi.StringWidth(line), width, line)
 		}
 		require.Contains(t, out.String(), "redis-1")

@@ -52,8 +52,8 @@ var knownCases = map[string][]knownCase{
 		shows: `━ \d+/s  p99 \d+ms ━+╫▶┃ color`, never: `(%|fail)[^│┃\n]*▶┃ color`}},
 	"multi-worker": {
 		{try: injected("kill", "worker"), after: 14 * time.Second, shows: `^.*\d+ videos wait`},
-		{try: try{Title: "too many orders", do: commands("ddsctl traffic set orders --rate 7.5"),
-			undo: commands("ddsctl traffic set orders --rate 0.1", "ddsctl lab scale worker=4")},
+		{Title: "too many orders", do: commands("ddsctl traffic set orders --rate 7.5"),
+			undo:  commands("ddsctl traffic set orders --rate 0.1", "ddsctl lab scale worker=4"),
 			after: 25 * time.Second, shows: `(?s)^[^\n]*\d\d+ videos wait.*│ waiting videos [^\n]* \d\d+ videos`},
 	},
 }

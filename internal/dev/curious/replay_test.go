@@ -22,7 +22,6 @@ import (
 	"github.com/ddsctl/ddsctl/lib/draw/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui"
-	"github.com/ddsctl/ddsctl/tui/record"
 	"github.com/ddsctl/ddsctl/tui/topology"
 )
 
@@ -92,7 +91,7 @@ func judge(t *testing.T, run string, observers ...func(try, frame)) {
 func eachFrame(t *testing.T, seen recording.Recording, tries []try, see func(try, frame)) {
 	declared, err := labs.Open(t.Context(), seen.Snapshots[0].Lab, labs.Options{})
 	require.NoError(t, err)
-	source := tui.Recording{Replay: record.Replay{Recorded: seen.Snapshots}}
+	source := tui.Recording{Recorded: seen.Snapshots}
 	selecting := selection{seen.Snapshots[0].Nodes, tries}.selectedAt
 	film := func(selectedAt func(time.Time) string, width, height int, show func(*cell.Canvas, time.Time)) {
 		lab := seen.Snapshots[0].Lab

@@ -202,7 +202,7 @@ func (s Subject) CurveFrames(ctx context.Context, r recording.Recording) (frames
 
 	seen := AtRest(r)
 	for _, c := range curves {
-		step := &moment.Played{Step: moment.Step{Name: c.Step}, Card: c.Card(), Concluded: seen[len(seen)-1].Time}
+		step := &moment.Played{Name: c.Step, Card: c.Card(), Concluded: seen[len(seen)-1].Time}
 		frame := Frame{Title: "Lesson: " + c.Step, Seen: seen, Step: step, Lesson: true, Width: 80, Height: 24}
 		frames = append(frames, frame)
 	}

@@ -14,7 +14,6 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/tui"
-	"github.com/ddsctl/ddsctl/tui/record"
 )
 
 // Experiments returns the experiments of all labs in the catalogue.
@@ -113,7 +112,7 @@ func (s Subject) experimentTranscript(ctx context.Context, r recording.Recording
 	if err != nil {
 		return t, err
 	}
-	source := tui.Recording{Replay: record.Replay{Recorded: r.Snapshots}, Tried: r.Tried(declared)}
+	source := tui.Recording{Recorded: r.Snapshots, Tried: r.Tried(declared)}
 	if source.Tried == nil {
 		return t, errors.New("the recording has other designs than the experiment")
 	}

@@ -17,7 +17,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 	"github.com/ddsctl/ddsctl/tui"
 	"github.com/ddsctl/ddsctl/tui/lessonport"
-	"github.com/ddsctl/ddsctl/tui/record"
 )
 
 // Frame is a picture of the dashboard at one time of a recording.
@@ -78,7 +77,7 @@ func (s Subject) Frames(ctx context.Context, r recording.Recording) ([]Frame, er
 
 // Draw draws a frame of a lab. Of the texts of a lesson, it has only the result card.
 func (f Frame) Draw(ctx context.Context, lab string) (*cell.Canvas, *theme.Theme, error) {
-	source := tui.Recording{Replay: record.Replay{Recorded: f.Seen}}
+	source := tui.Recording{Recorded: f.Seen}
 	if f.Step != nil {
 		source.Steps = []moment.Played{*f.Step}
 	}

@@ -14,7 +14,6 @@ import (
 	"github.com/ddsctl/ddsctl/lib/draw/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/tui"
-	"github.com/ddsctl/ddsctl/tui/record"
 )
 
 // overview is one frame of the first page.
@@ -92,7 +91,7 @@ func (o overview) disagreements() (found []string, compared int) {
 // overviews calls check for each frame of a recording, with its Snapshot.
 func overviews(t *testing.T, s Subject, width, height int, check func(overview, telemetry.Snapshot)) {
 	r, declared := loaded(t, s), s.Opened.Format
-	source := tui.Recording{Replay: record.Replay{Recorded: r.Snapshots}}
+	source := tui.Recording{Recorded: r.Snapshots}
 	if s.Experiment != "" {
 		experiment, lab, err := s.Declared(t.Context())
 		require.NoError(t, err)

@@ -168,9 +168,9 @@ func each[T any](pointer any, change func(*T)) {
 				visit(v.Index(i))
 			}
 		case v.Kind() == reflect.Struct:
-			for i := range v.NumField() {
-				if v.Field(i).CanSet() {
-					visit(v.Field(i))
+			for _, field := range v.Fields() {
+				if field.CanSet() {
+					visit(field)
 				}
 			}
 		case v.Kind() == reflect.Map:

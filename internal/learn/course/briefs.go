@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/class/handout"
 	"github.com/ddsctl/ddsctl/internal/learn/curriculum"
@@ -62,11 +63,12 @@ func nextBrief(briefs []brief) string {
 }
 
 func (m *courseMap) briefTable() string {
-	text := tableHead("", "brief", "you design", "lessons", "rounds")
+	var text strings.Builder
+	text.WriteString(tableHead("", "brief", "you design", "lessons", "rounds"))
 	for i, b := range m.briefs {
-		text += tableRow(strconv.Itoa(i+1), b.name, b.title, b.lessons.String(), b.rounds.String())
+		text.WriteString(tableRow(strconv.Itoa(i+1), b.name, b.title, b.lessons.String(), b.rounds.String()))
 	}
-	return text + "\nA brief has requirements and a budget, and the architecture is yours. " +
+	return text.String() + "\nA brief has requirements and a budget, and the architecture is yours. " +
 		"It builds on the lessons of several chapters, but you can start it at any time.\n"
 }
 

@@ -16,13 +16,13 @@ import (
 
 func smallMap() *courseMap {
 	return &courseMap{
-		path: path{route: shortPath, all: []stop{
-			{Entry: labs.Entry{Slug: "tls", Chapter: 2, SecondEdition: 3, ShortPath: true},
+		route: shortPath, all: []stop{
+			{Slug: "tls", Chapter: 2, SecondEdition: 3, ShortPath: true,
 				done: 5, steps: 5, ended: true},
-			{Entry: labs.Entry{Slug: "config", Chapter: 2, SecondEdition: 3}},
-			{Entry: labs.Entry{Slug: "storm", SecondEdition: 16, ShortPath: true}, done: 2, steps: 9},
-			{Entry: labs.Entry{Slug: "quiz"}},
-		}},
+			{Slug: "config", Chapter: 2, SecondEdition: 3},
+			{Slug: "storm", SecondEdition: 16, ShortPath: true, done: 2, steps: 9},
+			{Slug: "quiz"},
+		},
 		demands: map[string]curriculum.Demands{"storm": {Skills: []curriculum.Skill{"Python"}, Time: time.Hour}},
 		stages:  map[string]tally{"config": {6, 6}, "storm": {1, 6}},
 		cases:   map[string]tally{"tls": {1, 2}, "config": {0, 3}},

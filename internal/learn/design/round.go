@@ -185,7 +185,7 @@ func (s *session) measureOnce(ctx context.Context, c format.Check) (measurement,
 	if sample.Disturbance.Typical > s.progress.worst.Typical {
 		s.progress.worst = sample.Disturbance
 	}
-	m := measurement{Objective: Objective{Text: c.Text, Verdict: grade.Verdict, Detail: detail}}
+	m := measurement{Text: c.Text, Verdict: grade.Verdict, Detail: detail}
 	m.sample, m.cause = sample, cause
 	switch m.Verdict {
 	case expect.Holds:

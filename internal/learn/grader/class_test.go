@@ -20,7 +20,7 @@ import (
 )
 
 func joinByHand(t *testing.T) client.Member {
-	student := client.Member{Joined: class.Joined{Class: "Autumn", ID: "0123456789abcdef", Name: "Ada"}, ByHand: true}
+	student := client.Member{Class: "Autumn", ID: "0123456789abcdef", Name: "Ada", ByHand: true}
 	require.NoError(t, student.Save(member.File()))
 	return student
 }

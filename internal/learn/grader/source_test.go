@@ -8,7 +8,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/client"
 	"github.com/ddsctl/ddsctl/internal/class/member"
 	"github.com/ddsctl/ddsctl/internal/learn/labenv/fakelab"
@@ -22,7 +21,7 @@ func TestAPassedTaskHasItsOwnFilesAsSourceAndSaysSoBefore(t *testing.T) {
 		ex := editTask()
 		ex.Edit.Files = []string{"twemproxy.yml"}
 		f := fakelab.New(t, ex)
-		student := client.Member{Joined: class.Joined{Class: "Autumn", ID: "0123456789abcdef", Name: "Ada"}}
+		student := client.Member{Class: "Autumn", ID: "0123456789abcdef", Name: "Ada"}
 		student.ByHand = true
 		require.NoError(t, student.Save(member.File()))
 

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
-	"github.com/ddsctl/ddsctl/lib/draw/sequence"
 	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/runtime/fault"
@@ -96,11 +95,11 @@ func (f failed) violation(t recording) (why string, calls []culprit) {
 		caller = command.Node
 	}
 	for _, c := range result.First.Calls {
-		calls = append(calls, culprit{Call: sequence.Call{From: cmp.Or(c.By, caller), To: cmp.Or(c.Node, f.program[0]),
+		calls = append(calls, culprit{From: cmp.Or(c.By, caller), To: cmp.Or(c.Node, f.program[0]),
 			Start: began.Add(c.Start), Duration: max(c.End-c.Start, 0),
 			Request:  strings.TrimSpace(string(c.Asked.Function) + " " + valueOf(c.Asked)),
 			Response: strings.TrimSpace(string(c.Outcome) + " " + valueOf(c.Got)),
-			Failed:   c.Outcome == history.Fail, Unanswered: c.Outcome == history.Info}})
+			Failed:   c.Outcome == history.Fail, Unanswered: c.Outcome == history.Info})
 	}
 	return findingWords(result) + lastNodeFault(t), calls
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/lib/draw/sequence"
-	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise"
 	"github.com/ddsctl/ddsctl/scenarios/history"
@@ -31,7 +30,7 @@ func recorded(model string, operations ...history.Event) failed {
 }
 
 func operation(ms, client int, node string, function history.Function, value *string) history.Event {
-	return history.Event{Client: client, Node: node, Time: at(ms).Sub(zero), Operation: history.Operation{Function: function, Key: "k", Value: value}}
+	return history.Event{Client: client, Node: node, Time: at(ms).Sub(zero), Function: function, Key: "k", Value: value}
 }
 
 func arrows(calls []sequence.Call) (list []string) {
@@ -48,8 +47,8 @@ func TestTwoOwnersAreShownWithTheFaultAndTheirOwnCalls(t *testing.T) {
 		operation(4200, 0, "a", history.Release, nil), operation(5000, 1, "b", history.Release, nil))
 	seen := recording{
 		faults: []injected{
-			{Spec: fault.Spec{Kind: "kill", Targets: []string{"etcd"}}, began: at(30), healed: at(50)},
-			{Spec: fault.Spec{Kind: "pause", Targets: []string{"a"}}, began: at(200), healed: at(4000)},
+			{Kind: "kill", Targets: []string{"etcd"}, began: at(30), healed: at(50)},
+			{Kind: "pause", Targets: []string{"a"}, began: at(200), healed: at(4000)},
 		},
 		exchanges: []telemetry.Exchange{
 			{Time: at(2), From: "b", To: "etcd", Operation: "POST /earlier"},
@@ -66,8 +65,9 @@ func TestTwoOwnersAreShownWithTheFaultAndTheirOwnCalls(t *testing.T) {
 }
 
 func TestOneLostItemStandsForAll(t *testing.T) {
-	f := recorded("queue", operation(0, 0, "source", history.Enqueue, history.Of("x")), operation(20, 0, "source", history.Enqueue, history.Of("y")),
-		operation(40, 0, "source", history.Enqueue, history.Of("z")), operation(60, 1, "a", history.Dequeue, history.Of("x")))
+	f := recorded("queue", operation(0, 0, "source", history.Enqueue, new("x")),
+		operation(20, 0, "source", history.Enqueue, new("y")),
+		operation(40, 0, "source", history.Enqueue, new("z")), operation(60, 1, "a", history.Dequeue, new("x")))
 	why, culprits := f.explain(recording{})
 	require.Equal(t, "y, and 1 more like it, went in and never came out", why)
 	require.Equal(t, []string{"tester>source enqueue y"}, arrows(callsOf(culprits)))

@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/lib/draw/sequence"
-	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -38,11 +37,11 @@ func TestUnderLoadOnlyTheCallsForTheFailedRequestAreShown(t *testing.T) {
 }
 
 func TestALongCounterexampleKeepsItsBeginningAndItsViolation(t *testing.T) {
-	seen := recording{faults: []injected{{Spec: fault.Spec{Kind: "pause", Targets: []string{"b"}}, began: at(5)}}}
+	seen := recording{faults: []injected{{Kind: "pause", Targets: []string{"b"}, began: at(5)}}}
 	var culprits []culprit
 	for i := range 12 {
-		culprits = append(culprits, culprit{Call: sequence.Call{From: "tester", To: "a",
-			Request: fmt.Sprint("call ", i), Start: at(10 * i), Duration: 5 * time.Millisecond}})
+		culprits = append(culprits, culprit{From: "tester", To: "a",
+			Request: fmt.Sprint("call ", i), Start: at(10 * i), Duration: 5 * time.Millisecond})
 		seen.exchanges = append(seen.exchanges, lookup(10*i+1, "a", "b", ""))
 
 		d := diagram(culprits, []string{"a"}, seen)

@@ -80,12 +80,13 @@ func (s *session) howToEdit() string {
 	if s.files == nil {
 		return ""
 	}
-	text := fmt.Sprintf("The system's files are in `%s`, where the prompt's commands run. ", s.files.Source)
+	var text strings.Builder
+	fmt.Fprintf(&text, "The system's files are in `%s`, where the prompt's commands run. ", s.files.Source)
 	substitutes := cases.Substitutes(s.files)
 	for _, name := range slices.Sorted(maps.Keys(substitutes)) {
-		text += fmt.Sprintf("It uses `%s` as `%s`. ", substitutes[name], name)
+		fmt.Fprintf(&text, "It uses `%s` as `%s`. ", substitutes[name], name)
 	}
-	return text + "`ddsctl lab apply` deploys your edits."
+	return text.String() + "`ddsctl lab apply` deploys your edits."
 }
 
 // diff returns edits as a block of code, in Markdown. A bar separates the signs from the text, in which a dash may

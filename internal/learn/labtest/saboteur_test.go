@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/internal/learn/labenv/fakelab"
-	"github.com/ddsctl/ddsctl/internal/learn/saboteur"
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -61,7 +60,7 @@ func TestASaboteurCountsOnlyIfItHasArrivedAndDoesNotPass(t *testing.T) {
 				require.NoError(t, err)
 				return string(text)
 			}
-			s := sabotage{Saboteur: saboteur.Saboteur{File: "reply", Text: c.reply}}
+			s := sabotage{File: "reply", Text: c.reply}
 			verdict, detail, err := test.trySaboteur(t.Context(), ex, s)
 			require.NoError(t, err)
 			require.Equal(t, c.want, verdict, "%s: %s", name, detail)

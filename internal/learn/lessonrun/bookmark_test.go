@@ -67,7 +67,8 @@ func TestAReleasedLessonResumesAtEachOfItsSteps(t *testing.T) {
 
 			left := StepsLeft(steps, done)
 			require.NotEmpty(t, left, slug)
-			assert.Equal(t, id, left[0].ID, "%s: if the step has a new title, list it in labs/code/format/retitled.go", slug)
+			assert.Equal(t, id, left[0].ID, "%s: if the step has a new title, list it in labs/code/format/retitled.go",
+				slug)
 		}
 	}
 	require.Equal(t, 50, lessons)

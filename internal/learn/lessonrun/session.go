@@ -32,7 +32,7 @@ type Session struct {
 	cards      resultCards
 	subject    lessonport.Subject // of the current step
 	question   bool               // the current step asks for a number, which the lab may measure at any time
-	judged     string             // the ID of the question whose prediction has got its verdict in the current step, or ""
+	judged     string             // the ID of the question whose prediction was judged in the current step, or ""
 }
 
 // Options configure a Session.
@@ -87,8 +87,8 @@ func (s *Session) bookmark() lesson.Bookmark {
 
 // withPlayer calls play with a player for the lesson, and then ends what its last step has left running.
 func (s *Session) withPlayer(ctx context.Context, play func(lesson.Player) error) error {
-	performing := sessionStage{nextImages: s.nextImages, early: &s.early, cards: &s.cards}
-	performing.Stage = perform.Stage{Env: s.labDriver.env, Project: s.labDriver.project, Performer: s.labDriver}
+	performing := sessionStage{nextImages: s.nextImages, early: &s.early, cards: &s.cards,
+		Stage: perform.Stage{Env: s.labDriver.env, Project: s.labDriver.project, Performer: s.labDriver}}
 	if s.ws.Page != nil {
 		performing.capture = s.shell.Capture
 		s.ws.Page.Place(s.place)

@@ -156,18 +156,18 @@ func (q *quotation) ControlSecond() (string, error) { return q.second(q.control)
 
 // Table returns both rows as a Markdown table.
 func (q *quotation) Table() (string, error) {
-	var rows string
+	var rows strings.Builder
 	for _, s := range []side{q.control, q.design} {
 		price, err := q.price(s)
 		if err != nil {
 			return "", err
 		}
-		rows += fmt.Sprintf("\n| %s | %s | %s |", s.Label, q.gain(s), price)
+		fmt.Fprintf(&rows, "\n| %s | %s | %s |", s.Label, q.gain(s), price)
 	}
 
 	e := q.experiment
 	const head = "| %s | %s | %s |\n| --- | --- | --- |"
-	return fmt.Sprintf(head, e.Label, experiment.Title(e), experiment.PriceHeading(*e.Price)) + rows, nil
+	return fmt.Sprintf(head, e.Label, experiment.Title(e), experiment.PriceHeading(*e.Price)) + rows.String(), nil
 }
 
 func (q *quotation) gain(s side) string { return "**" + s.trial.Text(q.experiment) + "**" }

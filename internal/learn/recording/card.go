@@ -10,7 +10,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/period"
 	"github.com/ddsctl/ddsctl/scenarios/lesson/moment"
 	"github.com/ddsctl/ddsctl/tui"
-	"github.com/ddsctl/ddsctl/tui/record"
 )
 
 // DrawCard returns a picture of a step's result card, which is only as high as it needs to be.
@@ -27,7 +26,7 @@ func (r Recording) DrawCard(
 	// Only the dashboard can draw a view.
 	step.From = time.Time{}
 	seen := period.Until(r.Snapshots, step.Found.At)
-	source := tui.Recording{Replay: record.Replay{Recorded: seen}, Steps: []moment.Played{step}}
+	source := tui.Recording{Recorded: seen, Steps: []moment.Played{step}}
 	options := tui.Options{Session: &tui.Session{Views: views, Replay: true, Source: source}}
 	return tui.StillCard(ctx, options, width, maxRows, len(seen))
 }

@@ -28,7 +28,7 @@ func (r Recording) Played(declared []moment.Step) (played []moment.Played) {
 		if n.Step == "" || i > 0 && r.Notes[i-1].Step == n.Step || slices.ContainsFunc(r.Notes, isNoStep) {
 			continue
 		}
-		p := moment.Played{Step: moment.Step{Name: n.Step, Title: n.Step}, From: n.Time}
+		p := moment.Played{Name: n.Step, Title: n.Step, From: n.Time}
 		if at := slices.IndexFunc(declared, func(s moment.Step) bool { return s.Name == n.Step }); at >= 0 {
 			p.Step = declared[at]
 		}

@@ -40,9 +40,10 @@ func Surprises(taken []*labs.Lab) (string, error) {
 
 // Tables returns the tables of the lessons' experiments, in Markdown and in the order of the labs.
 func Tables(ctx context.Context, taken []*labs.Lab) string {
-	text := "\n## The gain and the price of each design\n"
+	var text strings.Builder
+	text.WriteString("\n## The gain and the price of each design\n")
 	for _, lab := range taken {
-		text += tablesOf(ctx, lab)
+		text.WriteString(tablesOf(ctx, lab))
 	}
-	return text
+	return text.String()
 }

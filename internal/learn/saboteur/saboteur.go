@@ -81,7 +81,7 @@ func Misdirecting(file, wrong, right string, services []string) []Saboteur {
 	// VCL has the port apart. A single digit is no port, but perhaps the partitions of a topic.
 	address := regexp.MustCompile(`(` + host + `:|\.port = ")\d{2,5}\b`)
 	var text strings.Builder
-	for _, part := range strings.Split(serviceStart.ReplaceAllString(right, "\x00$0"), "\x00") {
+	for part := range strings.SplitSeq(serviceStart.ReplaceAllString(right, "\x00$0"), "\x00") {
 		if !isCompose(file) || !strings.Contains(wrong, part) {
 			part = address.ReplaceAllString(part, "${1}"+closedPort)
 		}

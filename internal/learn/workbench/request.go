@@ -112,9 +112,11 @@ func FetchCommand(project, node string, port uint16) string {
 // RequestHelp returns how to send requests, in Markdown. stage is the word for one, ways are the items of a list, and
 // commands are for another terminal.
 func RequestHelp(stage string, ways []string, commands ...string) string {
-	text := "Enter `METHOD NODE/PATH BODY` to send a request. It stops a " + stage + " that is running.\n\n"
+	var text strings.Builder
+	text.WriteString("Enter `METHOD NODE/PATH BODY` to send a request. It stops a " + stage + " that is running.\n\n")
 	for _, way := range ways {
-		text += "- " + way + "\n"
+		text.WriteString("- " + way + "\n")
 	}
-	return text + "\nIn another terminal, you can also set headers:\n\n    " + strings.Join(commands, "\n    ") + "\n"
+	return text.String() + "\nIn another terminal, you can also set headers:\n\n    " +
+		strings.Join(commands, "\n    ") + "\n"
 }

@@ -134,11 +134,11 @@ func textIn(source string, width int) (b Block) {
 			b = append(b, line)
 			continue
 		}
-		text := ""
+		var text strings.Builder
 		for _, span := range line {
-			text += span.Text
+			text.WriteString(span.Text)
 		}
-		b = append(b, plainIn(text, line[len(line)-1].Style, width)...)
+		b = append(b, plainIn(text.String(), line[len(line)-1].Style, width)...)
 	}
 	return b
 }
@@ -208,11 +208,11 @@ var digits = [3]string{
 // large writes a count for the back row.
 func large(count int, ink cell.Ink) (b Block) {
 	for _, row := range digits {
-		text := ""
+		var text strings.Builder
 		for _, c := range strconv.Itoa(count) {
-			text += string([]rune(row)[4*(c-'0'):][:4])
+			text.WriteString(string([]rune(row)[4*(c-'0'):][:4]))
 		}
-		b = append(b, markdown.Line{{Text: text, Style: cell.In(ink)}})
+		b = append(b, markdown.Line{{Text: text.String(), Style: cell.In(ink)}})
 	}
 	return b
 }

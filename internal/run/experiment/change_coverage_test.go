@@ -13,7 +13,6 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
-	"github.com/ddsctl/ddsctl/scenarios/judge/work"
 )
 
 // requireInEachText fails the test unless every format for people and for CI has some lines.
@@ -40,7 +39,7 @@ func TestEveryFormatStatesTheCoverage(t *testing.T) {
 	}
 	c.Coverage = &rounds.Coverage{
 		Unexercised: []string{"cron"}, AtLimit: []string{"failed requests"},
-		Unrecovered: []rounds.Gap{{Call: work.Call{From: "web", To: "db", Name: "SELECT jobs"}, Why: "not checked"}},
+		Unrecovered: []rounds.Gap{{From: "web", To: "db", Name: "SELECT jobs", Why: "not checked"}},
 	}
 	requireInEachText(t, r, "Services that differ: web (image, setting)", "reach no container: README.md",
 		"Changed services that were not exercised: cron", "at their limit: failed requests",

@@ -13,7 +13,7 @@ import (
 
 // judgedComment returns the report on two equal sides with an invariant.
 func judgedComment(goal rounds.Goal) report {
-	c := change{Options: Options{Ref: ".", Before: "main", Faults: []string{"restart db"}}}
+	c := change{Ref: ".", Before: "main", Faults: []string{"restart db"}}
 	c.Plan = rounds.Plan{
 		Should: goal, Invariants: []format.Invariant{{Name: "no order is lost"}},
 		Experiment: format.Experiment{

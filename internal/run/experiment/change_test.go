@@ -94,12 +94,12 @@ func compared(t *testing.T, control, own *script) (report, string, error) {
 	users.Arrival.Rate = targetRate
 
 	c := change{
-		Options: Options{Ref: ".", Before: "main", Faults: []string{"restart db"}, Target: users.Target[0]},
-		Plan: rounds.Plan{Workloads: []workload.Spec{users}, Experiment: format.Experiment{
+		Ref: ".", Before: "main", Faults: []string{"restart db"}, Target: users.Target[0],
+		Workloads: []workload.Spec{users}, Experiment: format.Experiment{
 			Name: "change", Label: "restart db", Figure: "failed requests", Value: "failed",
 			Steps:   []format.Step{{Inject: []string{"restart", "db"}}},
 			Designs: []format.Candidate{{Label: control.label}, {Label: own.label}},
-		}},
+		},
 		commit: git.Revision{Commit: "26d0b08aaaa", Caveat: "main has 2 commits that your branch lacks."},
 		tree:   git.WorkingTree{Commit: "9f3c2e1bbbb"},
 	}

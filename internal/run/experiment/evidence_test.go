@@ -82,8 +82,8 @@ func (u *unstartable) start(ctx context.Context, prefix string, _ func(string)) 
 func TestIfBothSidesFailToStartBothKeepTheirLogs(t *testing.T) {
 	withEmptyState(t)
 	synctest.Test(t, func(t *testing.T) {
-		control := &unstartable{script: script{label: "main", startup: time.Second}}
-		own := &unstartable{script: script{label: workingTree, startup: time.Minute}}
+		control := &unstartable{label: "main", startup: time.Second}
+		own := &unstartable{label: workingTree, startup: time.Minute}
 		con, kept := console.New(nil, io.Discard, io.Discard), newEvidence("shop", "change", nil)
 
 		_, err := newSeries(rounds.Plan{}, con, kept, time.Now(), control, own).play(t.Context())

@@ -24,11 +24,10 @@ func measured(design string, failed, p90 float64) experiment.Trial {
 	users := experiment.Users{
 		Workload: "users", Paced: true, Requests: 200, Unserved: uint64(failed), P50: p90, P75: p90, P90: p90, P99: p90,
 	}
-	t := experiment.Trial{Design: design, Ended: time.Unix(1, 0), Result: experiment.Result{
+	t := experiment.Trial{Design: design, Ended: time.Unix(1, 0),
 		Value: failed, Noise: 3 * math.Sqrt(failed), Requests: 200, Failed: uint64(failed),
 		Service: &experiment.Service{Users: []experiment.Users{users}},
-		Price:   &experiment.Result{Value: p90, Noise: 0.003, Requests: 200},
-	}}
+		Price:   &experiment.Result{Value: p90, Noise: 0.003, Requests: 200}}
 	if p90 == 0 {
 		t.Price.Problem = "nothing was measured"
 	}

@@ -22,7 +22,7 @@ func twoKills(change func(*explore.Result)) explore.Result {
 	r := explore.Result{Invariants: []string{keptData}, Targets: []string{"api", "db"},
 		Baseline: []explore.Figures{{Workload: "shop"}, {Workload: "admin"}}}
 	for _, node := range []string{"db", "api"} {
-		o := explore.Outcome{Trial: explore.Trial{Kind: "kill", Target: node}}
+		o := explore.Outcome{Kind: "kill", Target: node}
 		for _, f := range r.Baseline {
 			o.Effects = append(o.Effects, explore.Effect{Figures: f, Level: explore.None})
 		}

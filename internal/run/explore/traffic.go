@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/run/scenario"
@@ -27,14 +28,15 @@ func runningTraffic(ctx context.Context, lab *live.Lab) ([]workload.Spec, error)
 	if len(active) > 0 {
 		return scenario.Specs(active), nil
 	}
-	own := ""
+	var own strings.Builder
 	for _, s := range all {
 		if s.Own {
-			own += " " + s.Workload.Name
+			own.WriteString(" " + s.Workload.Name)
 		}
 	}
-	if own != "" {
-		return nil, hint.Wrap(explore.ErrNoTraffic, "start its workloads: ddsctl traffic start %s%s", lab.Project, own)
+	if own.String() != "" {
+		return nil, hint.Wrap(explore.ErrNoTraffic, "start its workloads: ddsctl traffic start %s%s", lab.Project,
+			own.String())
 	}
 	return nil, hint.Wrap(explore.ErrNoTraffic, "send requests to the address that its users use: "+
 		"ddsctl traffic start %s --target %s", lab.Project, explore.Entrance(lab.Definition))

@@ -13,7 +13,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/version"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/code/labs"
-	"github.com/ddsctl/ddsctl/labs/code/origin"
 	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
@@ -208,7 +207,7 @@ func (r *scenarioRuns) up(ctx context.Context, entry script.Compare) (*live.Lab,
 
 // source returns how to read the lab for an entry.
 func (r *scenarioRuns) source(entry script.Compare) workspace.Source {
-	return workspace.Source{Asked: origin.Asked{Variant: cmp.Or(entry.Variant, r.found.Scenario.Variant), Trust: r.options.Trust}}
+	return workspace.Source{Variant: cmp.Or(entry.Variant, r.found.Scenario.Variant), Trust: r.options.Trust}
 }
 
 // settingOf returns what a scenario can refer to in a lab that has this state in the engine.

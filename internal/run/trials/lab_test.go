@@ -21,7 +21,7 @@ func TestRowsAreKeptUntilAnotherVersionOfTheLabHasOne(t *testing.T) {
 	opened := func() Lab { return Of(reconfigure.Lab{Definition: &labs.Lab{Slug: "shop"}}) }
 	e := format.Experiment{Name: "dead"}
 	row := func(design, version string) experiment.Entry {
-		trial := experiment.Trial{Design: design, Ended: time.Unix(1000, 0).UTC(), Result: experiment.Result{Value: 7}}
+		trial := experiment.Trial{Design: design, Ended: time.Unix(1000, 0).UTC(), Value: 7}
 		return experiment.Entry{Trial: trial, Version: version, Diff: []trylist.Line{{Text: "limit: 5"}}}
 	}
 

@@ -86,15 +86,16 @@ func (c Control) allows(v float64) bool { return format.Range{Min: c.Min, Max: c
 
 // String returns the control as the key of that name has it.
 func (c Control) String() string {
-	text := decimal(c.Right)
+	var text strings.Builder
+	text.WriteString(decimal(c.Right))
 	for _, wrong := range c.Wrong {
-		text += " " + decimal(wrong)
+		text.WriteString(" " + decimal(wrong))
 	}
 	if c.Min != nil {
-		text += " " + below + decimal(*c.Min)
+		text.WriteString(" " + below + decimal(*c.Min))
 	}
 	if c.Max != nil {
-		text += " " + above + decimal(*c.Max)
+		text.WriteString(" " + above + decimal(*c.Max))
 	}
-	return text
+	return text.String()
 }

@@ -1,6 +1,7 @@
 package attached_test
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
 	"testing"
@@ -44,9 +45,7 @@ func shop(t *testing.T, dir string) (*fake.Engine, engine.State) {
 	put := func(name, service, number string, more map[string]string, change func(*engine.ContainerSpec)) string {
 		labels := map[string]string{engine.LabelProject: "shop", engine.LabelService: service, engine.LabelNumber: number, engine.LabelWorkingDir: dir,
 			engine.LabelConfigFiles: filepath.Join(dir, "compose.yaml"), engine.LabelOneOff: "False"}
-		for k, v := range more {
-			labels[k] = v
-		}
+		maps.Copy(labels, more)
 		spec := engine.ContainerSpec{Name: "shop-" + name, Project: "shop", Labels: labels, Networks: []engine.Attachment{{Network: "shop_back"}}}
 		spec.Service.Name, spec.Service.Image = service, "acme/"+service
 		if change != nil {

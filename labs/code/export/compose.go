@@ -55,13 +55,14 @@ func compose(lab *labs.Lab) (Result, error) {
 	if err != nil {
 		return Result{}, fmt.Errorf("export %s: %w", lab.Slug, err)
 	}
-	head := yamltext.Comment(lab.Title + ", exported with `ddsctl lab export --format compose`.")
+	var head strings.Builder
+	head.WriteString(yamltext.Comment(lab.Title + ", exported with `ddsctl lab export --format compose`."))
 	for _, note := range notes {
-		head += yamltext.Comment("- " + note)
+		head.WriteString(yamltext.Comment("- " + note))
 	}
 	steps, lost := own.steps(), own.lost.Lines()
-	head += yamltext.List("To use it:", steps) + yamltext.List("Restrictions that do not hold:", lost)
-	return Result{Text: append([]byte(head), text...), Lost: lost, Steps: steps}, nil
+	head.WriteString(yamltext.List("To use it:", steps) + yamltext.List("Restrictions that do not hold:", lost))
+	return Result{Text: append([]byte(head.String()), text...), Lost: lost, Steps: steps}, nil
 }
 
 // relative returns a path relative to the lab's folder.

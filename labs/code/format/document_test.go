@@ -53,9 +53,9 @@ func TestTheDocumentExplainsEveryKey(t *testing.T) {
 	require.NoError(t, err)
 	text := manual(t) + string(programs) + string(briefs)
 	schematest.Walk(reflect.TypeFor[format.Lab](), func(typ reflect.Type) {
-		for i := range typ.NumField() {
-			key, _, _ := strings.Cut(typ.Field(i).Tag.Get("yaml"), ",")
-			if key == "" || key == "-" || !typ.Field(i).IsExported() {
+		for field := range typ.Fields() {
+			key, _, _ := strings.Cut(field.Tag.Get("yaml"), ",")
+			if key == "" || key == "-" || !field.IsExported() {
 				continue
 			}
 			if !regexp.MustCompile("`" + regexp.QuoteMeta(key) + "[`:]|[{ ]" + regexp.QuoteMeta(key) + ": ").MatchString(text) {

@@ -242,7 +242,7 @@ type Check struct {
 	Figure string `json:"figure,omitempty" yaml:"figure,omitempty" wording:"true"`
 	// Unit is the unit of that number, such as ms, unless its metric has one.
 	Unit string `json:"unit,omitempty" yaml:"unit,omitempty" wording:"true"`
-	// Steps are carried out first, in order. Their faults are healed afterwards.
+	// Steps are carried out first, in order. Their faults stay until the task's last check has ended.
 	Steps []Step `json:"steps,omitempty" yaml:"steps,omitempty"`
 	// Expect is an expectation, such as errors < 1%.
 	Expect string `json:"expect,omitempty" yaml:"expect,omitempty" names:"expectation"`

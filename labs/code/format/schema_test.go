@@ -52,9 +52,9 @@ func TestEveryKeyIsInTheSchemaWithADescription(t *testing.T) {
 		properties, _ := def["properties"].(map[string]any)
 		require.Equal(t, false, def["additionalProperties"], typ.Name())
 		var keys []string
-		for i := range typ.NumField() {
-			key, _, _ := strings.Cut(typ.Field(i).Tag.Get("yaml"), ",")
-			if key == "" || key == "-" || !typ.Field(i).IsExported() {
+		for field := range typ.Fields() {
+			key, _, _ := strings.Cut(field.Tag.Get("yaml"), ",")
+			if key == "" || key == "-" || !field.IsExported() {
 				continue
 			}
 			keys = append(keys, key)

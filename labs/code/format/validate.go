@@ -141,8 +141,7 @@ func (c *check) workloads(at string, list []workload.Spec) {
 	names := map[string]bool{}
 	for i, spec := range list {
 		path := fmt.Sprintf("%s[%d]", at, i)
-		var problems workload.Problems
-		if errors.As(spec.Validate(), &problems) {
+		if problems, ok := errors.AsType[workload.Problems](spec.Validate()); ok {
 			for _, p := range problems {
 				c.add(strict.Join(path, p.Field), "%s %s", strict.Last(p.Field), p.Text)
 			}

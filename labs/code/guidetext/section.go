@@ -112,7 +112,7 @@ func kindOf(heading string) SectionKind {
 		return Pattern
 	}
 
-	for _, word := range strings.Fields(strings.ToLower(heading)) {
+	for word := range strings.FieldsSeq(strings.ToLower(heading)) {
 		switch kind := SectionKind(strings.Trim(word, ",.:!?")); kind {
 		case Predict, Do, Watch, Why, Book:
 			return kind

@@ -93,8 +93,7 @@ func ParseTarget(text string) (Target, error) {
 	}
 	u, err := url.Parse(variable.ReplaceAllStringFunc(head, url.QueryEscape) + host + tail)
 	if err != nil {
-		var parse *url.Error
-		if errors.As(err, &parse) {
+		if parse, ok := errors.AsType[*url.Error](err); ok {
 			err = parse.Err
 		}
 		return Target{}, fmt.Errorf("%q is not a URL: %w", text, err)

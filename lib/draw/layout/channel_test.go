@@ -12,7 +12,7 @@ import (
 // If the lines of two callers shared a row, the label of one would look like that of the other.
 func TestTheLinesOfDifferentCallersDoNotRunOnTopOfEachOther(t *testing.T) {
 	var nodes []Node
-	for _, id := range strings.Fields("client alerts relay orders-1 orders-2 payments monitor shop") {
+	for id := range strings.FieldsSeq("client alerts relay orders-1 orders-2 payments monitor shop") {
 		group, _, _ := strings.Cut(id, "-")
 		nodes = append(nodes, Node{ID: id, Group: group, W: 20, H: 6, Root: id == "client"})
 	}

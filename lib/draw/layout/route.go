@@ -1,7 +1,5 @@
 package layout
 
-import "github.com/ddsctl/ddsctl/lib/draw/cell"
-
 // route draws the lines and returns the plan.
 func (g *graph) route(o Options) Plan {
 	channels := make([]*channel, len(g.layers))
@@ -148,8 +146,8 @@ func (g *graph) columns(channels []*channel, o Options) Plan {
 		g.lefts = append(g.lefts, x)
 		for _, u := range g.layers[i] {
 			for _, n := range u.nodes {
-				plan.Boxes[n] = Box{ID: g.nodes[n].ID, Layer: i, Rect: cell.Rect{
-					X: x + (g.sizes[i]-g.nodes[n].W)/2, Y: g.top[n], W: g.nodes[n].W, H: g.nodes[n].H}}
+				plan.Boxes[n] = Box{ID: g.nodes[n].ID, Layer: i,
+					X: x + (g.sizes[i]-g.nodes[n].W)/2, Y: g.top[n], W: g.nodes[n].W, H: g.nodes[n].H}
 			}
 		}
 		x += g.sizes[i] + right

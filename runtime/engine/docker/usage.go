@@ -81,11 +81,12 @@ func (c *Client) Detail(ctx context.Context, id string) (engine.Detail, error) {
 		d.PidMode = string(host.PidMode)
 	}
 	for target, options := range host.Tmpfs {
-		d.Mounts = append(d.Mounts, engine.BoundedMount{Mount: engine.Mount{Kind: engine.MountTmpfs, Target: target}, Bound: mountpath.SizeOption(options)})
+		d.Mounts = append(d.Mounts, engine.BoundedMount{Kind: engine.MountTmpfs, Target: target,
+			Bound: mountpath.SizeOption(options)})
 	}
 	for _, m := range host.Mounts {
 		if m.Type == "tmpfs" {
-			bounded := engine.BoundedMount{Mount: engine.Mount{Kind: engine.MountTmpfs, Target: m.Target, ReadOnly: m.ReadOnly}}
+			bounded := engine.BoundedMount{Kind: engine.MountTmpfs, Target: m.Target, ReadOnly: m.ReadOnly}
 			if m.TmpfsOptions != nil {
 				bounded.Bound = m.TmpfsOptions.SizeBytes
 			}
@@ -96,7 +97,8 @@ func (c *Client) Detail(ctx context.Context, id string) (engine.Detail, error) {
 		if isStaging(m) {
 			continue
 		}
-		bounded := engine.BoundedMount{Mount: engine.Mount{Kind: engine.MountKind(m.Type), Source: m.Name, Target: m.Destination, ReadOnly: !m.RW}}
+		bounded := engine.BoundedMount{Kind: engine.MountKind(m.Type), Source: m.Name, Target: m.Destination,
+			ReadOnly: !m.RW}
 		switch m.Type {
 		case "volume":
 			volume, err := c.api.VolumeInspect(ctx, m.Name, client.VolumeInspectOptions{})

@@ -50,8 +50,8 @@ func (s *shell) script(text string) int {
 
 func (s *shell) alternatives(statement string) int {
 	code := 0
-	for _, alternative := range strings.Split(statement, "||") {
-		for _, command := range strings.Split(alternative, "&&") {
+	for alternative := range strings.SplitSeq(statement, "||") {
+		for command := range strings.SplitSeq(alternative, "&&") {
 			if code = s.command(strings.Fields(command)); code != 0 || s.exited {
 				break
 			}
@@ -160,8 +160,7 @@ func (s *shell) sleep(text string) int {
 	case <-over:
 		return 0
 	case <-s.ctx.Done():
-		var signal signalled
-		if errors.As(context.Cause(s.ctx), &signal) {
+		if signal, ok := errors.AsType[signalled](context.Cause(s.ctx)); ok {
 			return 128 + signals[signal.signal]
 		}
 		return 137

@@ -247,8 +247,8 @@ func (c *Client) replace(ctx context.Context, at objectID, pod kube.Pod, grace *
 	if err != nil {
 		return err
 	}
-	next := kube.Pod{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Pod"}, Spec: pod.Spec,
-		ObjectMeta: kube.ObjectMeta{Name: pod.Name, Labels: pod.Labels, Annotations: pod.Annotations}}
+	next := kube.Pod{APIVersion: "v1", Kind: "Pod", Spec: pod.Spec,
+		Name: pod.Name, Labels: pod.Labels, Annotations: pod.Annotations}
 	delete(next.Annotations, noteHeld)
 	if !held(pod) {
 		next.Annotations[noteEnded] = encode(endOf(last))

@@ -364,7 +364,7 @@ func cutPolicies(project, namespace string, list []kube.Pod, records []wire.Reco
 func cutPolicy(project string, pod kube.Pod, refused []string, silent bool) kube.NetworkPolicy {
 	m := meta(project, "cut-"+pod.Name, nil)
 	m.Labels[labelPod], m.Labels[labelCut] = pod.Name, yes
-	policy := kube.NetworkPolicy{TypeMeta: kube.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"}, ObjectMeta: m,
+	policy := kube.NetworkPolicy{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy", ObjectMeta: m,
 		Spec: kube.NetworkPolicySpec{PodSelector: kube.LabelSelector{MatchLabels: map[string]string{labelPod: pod.Name}}, PolicyTypes: []string{kube.PolicyTypeIngress}}}
 	if silent {
 		policy.Spec.PolicyTypes = append(policy.Spec.PolicyTypes, kube.PolicyTypeEgress)

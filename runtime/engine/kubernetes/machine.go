@@ -74,7 +74,8 @@ func makeWire(pod *kube.Pod, machine string) {
 	const cgroups = "/sys/fs/cgroup"
 	pod.Labels[labelWire] = yes
 	pod.Spec.HostNetwork, pod.Spec.HostPID, pod.Spec.Affinity = true, true, kube.OnNode(machine)
-	pod.Spec.Volumes = append(pod.Spec.Volumes, kube.Volume{Name: "cgroups", VolumeSource: kube.VolumeSource{HostPath: &kube.HostPathVolumeSource{Path: cgroups}}})
+	pod.Spec.Volumes = append(pod.Spec.Volumes,
+		kube.Volume{Name: "cgroups", HostPath: &kube.HostPathVolumeSource{Path: cgroups}})
 	container := &pod.Spec.Containers[0]
 	container.VolumeMounts = append(container.VolumeMounts, kube.VolumeMount{Name: "cgroups", MountPath: cgroups, ReadOnly: true, RecursiveReadOnly: "IfPossible"})
 }

@@ -41,7 +41,7 @@ func (c *Client) namespace(ctx context.Context, project string) (string, error) 
 		switch {
 		case errors.Is(err, engine.ErrNotFound) && h.ownerless: // it has just been deleted
 		case errors.Is(err, engine.ErrNotFound):
-			made := kube.Namespace{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Namespace"}}
+			made := kube.Namespace{APIVersion: "v1", Kind: "Namespace"}
 			made.Name, made.Annotations = name, map[string]string{noteName: project}
 			made.Labels = map[string]string{labelOwner: c.owner, labelPart: short(project)}
 			if err = c.call(ctx, http.MethodPost, "/api/v1/namespaces", nil, made, nil); err == nil {

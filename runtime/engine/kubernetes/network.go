@@ -35,7 +35,7 @@ func networkPolicy(project string, spec engine.NetworkSpec) kube.NetworkPolicy {
 	m.Labels[labelNetwork] = yes
 	members := map[string]string{inNetwork + m.Name: yes}
 	return kube.NetworkPolicy{
-		TypeMeta: kube.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"}, ObjectMeta: m,
+		APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy", ObjectMeta: m,
 		Spec: kube.NetworkPolicySpec{
 			// A Pod with a cut link has a policy of its own, because one policy cannot forbid what another one allows.
 			PodSelector: kube.LabelSelector{MatchLabels: members, MatchExpressions: []kube.LabelRequirement{{Key: labelCut, Operator: kube.OperatorDoesNotExist}}},
@@ -82,7 +82,8 @@ func (c *Client) CreateVolume(ctx context.Context, spec engine.VolumeSpec) (engi
 	if err != nil {
 		return engine.Volume{}, err
 	}
-	claim := kube.PersistentVolumeClaim{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "PersistentVolumeClaim"}, ObjectMeta: meta(project, spec.Name, spec.Labels),
+	claim := kube.PersistentVolumeClaim{APIVersion: "v1", Kind: "PersistentVolumeClaim",
+		ObjectMeta: meta(project, spec.Name, spec.Labels),
 		Spec: kube.PersistentVolumeClaimSpec{AccessModes: []string{kube.ReadWriteOnce},
 			Resources: kube.VolumeResourceRequirements{Requests: kube.ResourceList{kube.ResourceStorage: kube.Bytes(cmp.Or(mountpath.SizeOption(spec.Config.DriverOpts["o"]), claimSize))}}}}
 	err = c.call(ctx, http.MethodPost, core(namespace, "persistentvolumeclaims"), nil, claim, &claim)

@@ -88,7 +88,7 @@ func translate(namespace, registry, key string, spec engine.ContainerSpec) made 
 	}
 	m.Annotations[noteMade] = encode(paths)
 	pod.Containers = []kube.Container{container}
-	out.pod = kube.Pod{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Pod"}, ObjectMeta: m, Spec: pod}
+	out.pod = kube.Pod{APIVersion: "v1", Kind: "Pod", ObjectMeta: m, Spec: pod}
 	switch {
 	case isWire(spec):
 		makeWire(&out.pod, spec.Labels[engine.LabelMachine])
@@ -159,7 +159,7 @@ func readiness(h *types.HealthCheckConfig) *kube.Probe {
 // named returns a Service that resolves a name to the addresses of its Pods. Without Pods, the name does not resolve.
 // The Service is deleted with the namespace.
 func named(project, alias string) kube.Service {
-	return kube.Service{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Service"}, ObjectMeta: meta(project, alias, nil),
+	return kube.Service{APIVersion: "v1", Kind: "Service", ObjectMeta: meta(project, alias, nil),
 		Spec: kube.ServiceSpec{ClusterIP: kube.ClusterIPNone, PublishNotReadyAddresses: true, Selector: map[string]string{called + short(alias): yes}}}
 }
 
@@ -189,8 +189,10 @@ func mounts(pod *kube.PodSpec, container *kube.Container, list []engine.Mount) {
 // that should have another owner are therefore readable by every user in the container.
 func contents(namespace string, m kube.ObjectMeta, pod *kube.PodSpec, container *kube.Container, spec engine.ContainerSpec) []placed {
 	own := kube.ObjectMeta{Name: m.Name, Labels: belongingTo(m)}
-	config := kube.ConfigMap{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"}, ObjectMeta: own, Data: map[string]string{}, BinaryData: map[string][]byte{}}
-	secret := kube.Secret{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Secret"}, ObjectMeta: own, Data: map[string][]byte{}, Type: kube.SecretTypeOpaque}
+	config := kube.ConfigMap{APIVersion: "v1", Kind: "ConfigMap", ObjectMeta: own, Data: map[string]string{},
+		BinaryData: map[string][]byte{}}
+	secret := kube.Secret{APIVersion: "v1", Kind: "Secret", ObjectMeta: own, Data: map[string][]byte{},
+		Type: kube.SecretTypeOpaque}
 	var configs, secrets []kube.KeyToPath
 	for i, f := range spec.Files {
 		mode := int32(f.Mode & 0o777)
@@ -213,11 +215,13 @@ func contents(namespace string, m kube.ObjectMeta, pod *kube.PodSpec, container 
 	var list []placed
 	if configs != nil {
 		list = append(list, placed{core(namespace, "configmaps", m.Name), config})
-		pod.Volumes = append(pod.Volumes, kube.Volume{Name: "configs", VolumeSource: kube.VolumeSource{ConfigMap: &kube.ConfigMapVolumeSource{Name: m.Name, Items: configs}}})
+		pod.Volumes = append(pod.Volumes, kube.Volume{Name: "configs",
+			ConfigMap: &kube.ConfigMapVolumeSource{Name: m.Name, Items: configs}})
 	}
 	if secrets != nil {
 		list = append(list, placed{core(namespace, "secrets", m.Name), secret})
-		pod.Volumes = append(pod.Volumes, kube.Volume{Name: "secrets", VolumeSource: kube.VolumeSource{Secret: &kube.SecretVolumeSource{SecretName: m.Name, Items: secrets}}})
+		pod.Volumes = append(pod.Volumes, kube.Volume{Name: "secrets",
+			Secret: &kube.SecretVolumeSource{SecretName: m.Name, Items: secrets}})
 	}
 	return list
 }
@@ -264,9 +268,9 @@ func published(namespace string, m kube.ObjectMeta, spec engine.ContainerSpec) [
 	for _, host := range hostsOf(spec) {
 		self[labelPod] = host.name
 	}
-	service := kube.Service{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Service"}, ObjectMeta: own,
+	service := kube.Service{APIVersion: "v1", Kind: "Service", ObjectMeta: own,
 		Spec: kube.ServiceSpec{Type: kube.ServiceTypeNodePort, Selector: self}}
-	policy := kube.NetworkPolicy{TypeMeta: kube.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"}, ObjectMeta: own,
+	policy := kube.NetworkPolicy{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy", ObjectMeta: own,
 		Spec: kube.NetworkPolicySpec{PodSelector: kube.LabelSelector{MatchLabels: self, MatchExpressions: []kube.LabelRequirement{{Key: labelCut, Operator: kube.OperatorDoesNotExist}}},
 			PolicyTypes: []string{kube.PolicyTypeIngress}, Ingress: []kube.NetworkPolicyIngressRule{{}}}}
 	for _, p := range ports {

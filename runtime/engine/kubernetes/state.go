@@ -314,7 +314,7 @@ func (c *Client) Detail(ctx context.Context, id string) (engine.Detail, error) {
 		if i < 0 || m.SubPath != "" {
 			continue
 		}
-		mount := engine.BoundedMount{Mount: engine.Mount{Kind: engine.MountVolume, Target: m.MountPath, ReadOnly: m.ReadOnly}}
+		mount := engine.BoundedMount{Kind: engine.MountVolume, Target: m.MountPath, ReadOnly: m.ReadOnly}
 		switch v := pod.Spec.Volumes[i]; {
 		case v.EmptyDir != nil && v.EmptyDir.Medium == kube.StorageMediumMemory:
 			mount.Kind = engine.MountTmpfs

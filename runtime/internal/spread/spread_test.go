@@ -29,7 +29,7 @@ func machine(t *testing.T, name string, refusal error, healed chan<- string) Wir
 				return nil, nil
 			}),
 			wire.MethodCounters: control.Stream(func(ctx context.Context, _ wire.CountersAsk, emit func(any) error) error {
-				err := emit(wire.Counters{Links: []wire.LinkCount{{Link: wire.Link{From: name}}}})
+				err := emit(wire.Counters{Links: []wire.LinkCount{{From: name}}})
 				<-ctx.Done()
 				return err
 			}),
@@ -55,7 +55,7 @@ func TestCountersHaveAllMachinesUntilOneIsLost(t *testing.T) {
 		links, last = append(links, counters.Links...), err
 		require.NoError(t, all[1].Client.Close())
 	}
-	require.Equal(t, []wire.LinkCount{{Link: wire.Link{From: "a"}}, {Link: wire.Link{From: "b"}}}, links)
+	require.Equal(t, []wire.LinkCount{{From: "a"}, {From: "b"}}, links)
 	require.Error(t, last)
 }
 

@@ -60,8 +60,9 @@ type Route struct {
 // minikube and k3d exit with 0 even if a node did not get the image. These are the lines that they log in that case.
 // k3d's direct mode returns the error, but it sometimes hangs or fails by itself.
 var (
-	minikubeFailure = lazyre.New(`Failed to load cached images.*|failed pushing to: +\S.*|The image .* unable to add it to cache`)
-	k3dFailure      = lazyre.New(`failed to import images in node.*`)
+	minikubeFailure = lazyre.New(
+		`Failed to load cached images.*|failed pushing to: +\S.*|The image .* unable to add it to cache`)
+	k3dFailure = lazyre.New(`failed to import images in node.*`)
 )
 
 // sharing matches the contexts of clusters that can run their Pods in the Docker engine of the same product.

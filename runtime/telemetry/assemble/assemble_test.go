@@ -259,7 +259,8 @@ func TestWhatHappensIsTold(t *testing.T) {
 		"container info: redis-1 started", "container warning: redis-2 exited with code 137", "ddsctl warning: the wire helper exited with code 1",
 		"role info: twemproxy is now leader (was follower)", "fault info: healed: kill redis-1", "fault warning: fault: cut client->twemproxy",
 	}, texts(Inputs{Time: at(1), Records: []wire.Record{}, Traffic: []telemetry.Traffic{redis}, Readings: leader("leader"),
-		States: []wire.State{{Fault: wire.Fault{ID: "f1", Kind: wire.Cut, From: []string{"client"}, To: []string{"twemproxy"}}, Start: at(1)}},
+		States: []wire.State{{ID: "f1", Kind: wire.Cut, From: []string{"client"}, To: []string{"twemproxy"},
+			Start: at(1)}},
 		Events: []engine.Event{
 			{Time: at(0), Kind: "container", Action: "start", ID: "r1"}, {Time: at(0), Kind: "container", Action: "die", ID: "r2", ExitCode: 137},
 			{Time: at(0), Kind: "container", Action: "exec_start", ID: "r2"}, {Time: at(0), Kind: "network", Action: "connect", ID: "n"},
@@ -282,9 +283,9 @@ func TestARoleThatCannotBeReadIsNoChange(t *testing.T) {
 
 func TestALinkNamesTheFaultsOnIt(t *testing.T) {
 	states := []wire.State{
-		{Fault: wire.Fault{ID: "iso", Kind: wire.Cut, From: []string{"redis-2"}, To: []string{wire.Any}, Both: true}},
-		{Fault: wire.Fault{ID: "slow", Kind: wire.Delay, From: []string{"redis"}, To: []string{"twemproxy"}}},
-		{Fault: wire.Fault{ID: "split", Kind: wire.Cut, Sets: [][]string{{"client"}, {"twemproxy", "redis"}}}},
+		{ID: "iso", Kind: wire.Cut, From: []string{"redis-2"}, To: []string{wire.Any}, Both: true},
+		{ID: "slow", Kind: wire.Delay, From: []string{"redis"}, To: []string{"twemproxy"}},
+		{ID: "split", Kind: wire.Cut, Sets: [][]string{{"client"}, {"twemproxy", "redis"}}},
 	}
 	s := New(about, DefaultWindow).Next(Inputs{State: state(), Records: []wire.Record{}, States: states})
 	got := map[string][]string{}

@@ -16,14 +16,13 @@ func TestARebalanceShowsInTheOwnersAndInTheEvents(t *testing.T) {
 	}
 	a, lab := New(About{Series: true}, time.Second), state()
 	next := func(state string, members ...component.Member) (shown []string) {
-		broker := Reading{Reading: component.Reading{
+		broker := Reading{
 			Topics: map[string]string{"o": "orders"},
 			Offsets: []component.Offset{
 				{Topic: "o", At: 9}, {Topic: "o", Group: "mail", At: 7},
 				{Topic: "o", Partition: 1, At: 5}, {Topic: "o", Partition: 1, Group: "mail", At: 5},
 			},
-			Groups: []component.Group{{Name: "mail", State: state, Members: members}, {Name: "\x1b[2J", State: state}},
-		}}
+			Groups: []component.Group{{Name: "mail", State: state, Members: members}, {Name: "\x1b[2J", State: state}}}
 		s := a.Next(Inputs{State: lab, Readings: map[string]Reading{"r1": broker}})
 
 		for _, series := range node(t, s, "redis-1").Series {

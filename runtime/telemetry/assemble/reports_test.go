@@ -120,14 +120,13 @@ func TestOneBrokerHasTheLagOfEachPartition(t *testing.T) {
 	offset := func(topic string, partition int32, group string, at int64) component.Offset {
 		return component.Offset{Topic: topic, Partition: partition, Group: group, At: at}
 	}
-	broker := Reading{Reading: component.Reading{
+	broker := Reading{
 		Topics: map[string]string{"o": "orders~", "s": "with space", "e": "\x1b[2J"},
 		Offsets: []component.Offset{
 			offset("o", 1, "", 50), offset("o", 1, "mail", 51), offset("o", 0, "", 100), offset("o", 0, "mail", 70),
 			offset("o", 2, "mail", 1), // its end is unknown
 			offset("s", 0, "", 9), offset("s", 0, "mail", 1), offset("e", 0, "", 9), offset("e", 0, "mail", 1),
-		},
-	}}
+		}}
 	lags := func(about About) (all []string) {
 		in := Inputs{State: state(), Readings: map[string]Reading{"r1": broker, "r2": broker}}
 		for _, n := range New(about, time.Second).Next(in).Nodes {

@@ -28,7 +28,7 @@ func TestTopicsKeepTheNamesThatABrokerHasReported(t *testing.T) {
 
 func TestTheLagOfATopicIsThatOfItsSlowestGroupOnAllBrokers(t *testing.T) {
 	broker := func(offsets ...component.Offset) Reading {
-		return Reading{Reading: component.Reading{Topics: map[string]string{"o": "orders", "u": "unread"}, Offsets: offsets}}
+		return Reading{Topics: map[string]string{"o": "orders", "u": "unread"}, Offsets: offsets}
 	}
 	orders := func(partition int32, group string, at int64) component.Offset {
 		return component.Offset{Topic: "o", Partition: partition, Group: group, At: at}

@@ -16,7 +16,6 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/internal/linkreport"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/probe"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
@@ -136,7 +135,7 @@ func (l *lab) Usage(ctx context.Context, id string) (engine.Usage, error) {
 
 func (l *lab) Detail(_ context.Context, id string) (engine.Detail, error) {
 	l.count("detail " + id)
-	return engine.Detail{Container: engine.Container{Phase: engine.PhaseRunning}, NanoCPUs: 5e8}, nil
+	return engine.Detail{Phase: engine.PhaseRunning, NanoCPUs: 5e8}, nil
 }
 
 func (l *lab) Exec(_ context.Context, id string, spec engine.ExecSpec) (int, error) {
@@ -227,8 +226,9 @@ func (l *lab) wire() control.Handlers {
 		wire.MethodCounters: control.Stream(func(ctx context.Context, ask wire.CountersAsk, emit func(any) error) error {
 			return repeat(ctx, ask.Interval, emit, func() any {
 				now := time.Now()
-				return wire.Counters{Time: now, Since: began, Links: []wire.LinkCount{{Link: wire.Link{From: "client", To: "redis", Port: 6379, Protocol: "tcp"},
-					Forward: wire.Flow{Packets: 1, Bytes: uint64(now.Sub(began).Seconds() * rate)}}}}
+				return wire.Counters{Time: now, Since: began,
+					Links: []wire.LinkCount{{From: "client", To: "redis", Port: 6379, Protocol: "tcp",
+						Forward: wire.Flow{Packets: 1, Bytes: uint64(now.Sub(began).Seconds() * rate)}}}}
 			})
 		}),
 		probe.MethodWatch: control.Stream(func(ctx context.Context, ask probe.Ask, emit func(any) error) error {
@@ -249,7 +249,8 @@ func (l *lab) wire() control.Handlers {
 						r.Usage = &engine.Usage{Time: now, CPU: time.Duration(now.Sub(began).Seconds() * 0.5 * 1e9), Memory: 4096}
 					}
 					if n.Component != nil && asked {
-						r.Reading = &probe.Reading{Time: now, Reading: component.Reading{Gauges: map[string]float64{"keys": 3}, Counters: map[string]float64{"commands": now.Sub(began).Seconds() * 100}}}
+						r.Reading = &probe.Reading{Time: now, Gauges: map[string]float64{"keys": 3},
+							Counters: map[string]float64{"commands": now.Sub(began).Seconds() * 100}}
 					}
 					if len(n.Probes) > 0 && asked {
 						r.Ready = &held

@@ -21,7 +21,7 @@ type limited struct {
 }
 
 func (l limited) Detail(context.Context, string) (engine.Detail, error) {
-	return engine.Detail{Container: engine.Container{Phase: engine.PhaseRunning}, NanoCPUs: l.nanoCPUs}, nil
+	return engine.Detail{Phase: engine.PhaseRunning, NanoCPUs: l.nanoCPUs}, nil
 }
 
 func (l limited) Exec(_ context.Context, _ string, spec engine.ExecSpec) (int, error) {

@@ -31,10 +31,11 @@ func fakeKafka(t *testing.T, quorum *kmsg.DescribeQuorumResponse) (address strin
 			for id, host := range map[int32]string{1: "kafka-1", 2: "kafka-2", 3: "kafka-3"} {
 				response.Brokers = append(response.Brokers, kmsg.MetadataResponseBroker{NodeID: id, Host: host, Port: 9092})
 			}
-			response.Topics = []kmsg.MetadataResponseTopic{{Topic: kmsg.StringPtr("orders"), TopicID: [16]byte{1, 2, 3}, Partitions: []kmsg.MetadataResponseTopicPartition{
-				{Leader: 2, Replicas: []int32{1, 2}, ISR: []int32{2}},
-				{Partition: 1, Leader: -1, Replicas: []int32{1}},
-			}}}
+			response.Topics = []kmsg.MetadataResponseTopic{{Topic: new("orders"), TopicID: [16]byte{1, 2, 3},
+				Partitions: []kmsg.MetadataResponseTopicPartition{
+					{Leader: 2, Replicas: []int32{1, 2}, ISR: []int32{2}},
+					{Partition: 1, Leader: -1, Replicas: []int32{1}},
+				}}}
 			return response, nil, true
 		case *kmsg.ListGroupsResponse, *kmsg.ListOffsetsResponse:
 			return response, nil, true

@@ -146,9 +146,7 @@ func TestAContainerThatEndedIsNotFoundAndItsNextLifeIs(t *testing.T) {
 		_, err = r.Read(id)
 		require.ErrorIs(t, err, ErrNoCgroup)
 	}
-	for name, file := range tree(v2("elsewhere/" + id)) {
-		fs[name] = file
-	}
+	maps.Copy(fs, tree(v2("elsewhere/"+id)))
 	clock = clock.Add(tryAgain)
 	_, err = r.Read(id)
 	require.NoError(t, err)

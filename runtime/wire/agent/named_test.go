@@ -4,6 +4,7 @@ package agent
 
 import (
 	"fmt"
+	"maps"
 	"net/netip"
 	"testing"
 	"time"
@@ -36,9 +37,7 @@ func (m *moving) send(from, to string, packets uint64) {
 
 func (m *moving) links() (all []string) {
 	now := map[nft.Key]nft.Count{}
-	for k, count := range m.kernel {
-		now[k] = count
-	}
+	maps.Copy(now, m.kernel)
 	m.tally.add(now, m.directory, m.now)
 	for _, l := range linksOf([]*tally{&m.tally}, nil, nil) {
 		all = append(all, fmt.Sprint(l.From, "->", l.To, " ", l.Forward.Packets))

@@ -57,7 +57,7 @@ func TestAFaultOnOnePortLeavesTheOthersAlone(t *testing.T) {
 
 func TestAFaultOnOneNetworkLeavesTheOthersAlone(t *testing.T) {
 	c := newTown(t, "a", "b")
-	_, err := c.Inject(t.Context(), wire.Fault{Kind: wire.Cut, From: []string{"a"}, To: []string{"b"}, Selection: wire.Selection{Network: "back"}})
+	_, err := c.Inject(t.Context(), wire.Fault{Kind: wire.Cut, From: []string{"a"}, To: []string{"b"}, Network: "back"})
 	require.ErrorContains(t, err, `no network "back"`)
 	name := c.topology.Networks[0].Name
 	c.inject(t, wire.Cut, "a->b", func(f *wire.Fault) { f.Network = name })

@@ -29,7 +29,7 @@ func town() directory {
 }
 
 func key(from, to string, port uint16, class nft.Class) nft.Key {
-	return nft.Key{Pair: wire.Pair{From: at(from), To: at(to)}, Port: port, Protocol: unix.IPPROTO_TCP, Class: class}
+	return nft.Key{From: at(from), To: at(to), Port: port, Protocol: unix.IPPROTO_TCP, Class: class}
 }
 
 func total(t *tally, of nft.Key) (packets uint64) {
@@ -82,14 +82,14 @@ func TestAddressesOutsideDoNotPileUp(t *testing.T) {
 	var outside tally
 	for i := range 100 {
 		from := netip.AddrFrom4([4]byte{192, 0, 2, byte(i)})
-		k := nft.Key{Pair: wire.Pair{From: from, To: at("10.1.0.2")}, Port: 80, Protocol: unix.IPPROTO_TCP, Class: nft.Request}
+		k := nft.Key{From: from, To: at("10.1.0.2"), Port: 80, Protocol: unix.IPPROTO_TCP, Class: nft.Request}
 		outside.add(map[nft.Key]nft.Count{k: {Packets: 1}}, town(), time.Time{})
 	}
 	outside.add(nil, town(), time.Time{})
 	require.Len(t, outside.base, 1)
 	links := linksOf([]*tally{&outside}, nil, nil)
 	require.Equal(t, []wire.LinkCount{{
-		Link:    wire.Link{From: wire.Outside, To: "proxy", Port: 80, Protocol: "tcp"},
+		From: wire.Outside, To: "proxy", Port: 80, Protocol: "tcp",
 		Forward: wire.Flow{Packets: 100},
 	}}, links)
 }
@@ -107,9 +107,10 @@ func TestAskingAndAnsweringAreOneLinkOfBothFamilies(t *testing.T) {
 	}, town(), time.Time{})
 	dropped.add(map[nft.Key]nft.Count{key("10.1.0.3", "10.1.0.2", 6379, nft.Reply): {Packets: 4}}, town(), time.Time{})
 	require.Equal(t, []wire.LinkCount{
-		{Link: wire.Link{From: "10.1.0.9", To: "redis", Port: 80, Protocol: "tcp"}, Forward: wire.Flow{Packets: 3, Bytes: 30}},
-		{Link: wire.Link{From: "proxy", To: "host", Port: 22121, Protocol: "tcp"}, Guessed: true, Backward: wire.Flow{Packets: 2, Bytes: 20}},
-		{Link: wire.Link{From: "proxy", To: "redis", Port: 6379, Protocol: "tcp"},
+		{From: "10.1.0.9", To: "redis", Port: 80, Protocol: "tcp", Forward: wire.Flow{Packets: 3, Bytes: 30}},
+		{From: "proxy", To: "host", Port: 22121, Protocol: "tcp", Guessed: true,
+			Backward: wire.Flow{Packets: 2, Bytes: 20}},
+		{From: "proxy", To: "redis", Port: 6379, Protocol: "tcp",
 			Forward: wire.Flow{Packets: 16, Bytes: 1600}, Backward: wire.Flow{Packets: 9, Bytes: 9000, Dropped: 4}},
 	}, linksOf([]*tally{&counted}, []*tally{&dropped}, nil))
 }

@@ -242,7 +242,8 @@ func judgeSelective(f wire.Fault, s nfqueue.Selected) (wire.Verdict, string) {
 	case wire.Reorder:
 		return judgeReorder(s.Waited)
 	}
-	pair := []since{{measured: measured{waited: s.Waited}, effect: wire.Effect{Rate: f.Rate, Delays: []wire.Hold{{Delay: f.Delay, Jitter: f.Jitter}}}}}
+	pair := []since{{waited: s.Waited, effect: wire.Effect{Rate: f.Rate,
+		Delays: []wire.Hold{{Delay: f.Delay, Jitter: f.Jitter}}}}}
 	if f.Kind == wire.Rate {
 		return judgeRate(pair)
 	}

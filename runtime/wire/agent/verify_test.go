@@ -72,7 +72,7 @@ func TestADelayWithinItsJitterHasAnEffect(t *testing.T) {
 	hold := wire.Hold{Delay: 100 * time.Millisecond, Jitter: 30 * time.Millisecond, Probability: 1}
 	for mean, want := range map[time.Duration]wire.Verdict{75: wire.Yes, 50: wire.No} {
 		waited := nfqueue.Stat{Packets: 100, Waited: 100 * mean * time.Millisecond}
-		pair := since{measured: measured{waited: waited}, effect: wire.Effect{Delays: []wire.Hold{hold}}}
+		pair := since{waited: waited, effect: wire.Effect{Delays: []wire.Hold{hold}}}
 		got, figure := judgeDelay([]since{pair})
 		require.Equal(t, want, got, figure)
 	}

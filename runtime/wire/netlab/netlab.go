@@ -58,7 +58,7 @@ func New(t testing.TB, names ...string) *Lab {
 
 	lab := &Lab{Host: namespace(t, labNet, 1), Nodes: map[string]*Namespace{}}
 	lab.Host.Do(t, func() error {
-		bridge := &netlink.Bridge{LinkAttrs: netlink.LinkAttrs{Name: Bridge}}
+		bridge := &netlink.Bridge{Name: Bridge}
 		if err := netlink.LinkAdd(bridge); err != nil {
 			return fmt.Errorf("add the bridge: %w", err)
 		}
@@ -134,7 +134,7 @@ const inside = "eth0"
 // connect creates a veth pair between this namespace and another one.
 func connect(name string, to *Namespace) error {
 	return netlink.LinkAdd(&netlink.Veth{
-		LinkAttrs: netlink.LinkAttrs{Name: name}, PeerName: inside,
+		Name: name, PeerName: inside,
 		PeerNamespace: netlink.NsFd(int(to.file.Fd())),
 	})
 }

@@ -136,8 +136,7 @@ func (f *Found) probeTwice() {
 
 // reason returns the kernel's error if there is one.
 func reason(err error) string {
-	var errno unix.Errno
-	if errors.As(err, &errno) {
+	if errno, ok := errors.AsType[unix.Errno](err); ok {
 		return "refused (" + unix.ErrnoName(errno) + ")"
 	}
 	return err.Error()

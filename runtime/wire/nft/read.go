@@ -64,7 +64,7 @@ func parseKey(raw []byte) (Key, bool) {
 	}
 	from, _ := netip.AddrFromSlice(raw[:size])
 	to, _ := netip.AddrFromSlice(raw[size : 2*size])
-	key := Key{Pair: wire.Pair{From: from, To: to}}
+	key := Key{From: from, To: to}
 	if rest := raw[2*size:]; len(rest) > 0 {
 		key.Port = binary.BigEndian.Uint16(rest)
 		key.Protocol = rest[4]

@@ -40,10 +40,9 @@ func measured(f figures) Round {
 	users.P50, users.P75, users.P90, users.P99 = min(f.slowest, 0.002), f.slowest, f.slowest, f.slowest
 
 	r := Round{Slowest: f.slowest, Recovery: recovery.Result{Seconds: f.recovery}}
-	r.Trial = experiment.Trial{Ended: time.Unix(1, 0), Result: experiment.Result{
+	r.Trial = experiment.Trial{Ended: time.Unix(1, 0),
 		Value: f.failed, Requests: 200, Failed: uint64(f.failed),
-		Service: &experiment.Service{Users: []experiment.Users{users}},
-	}}
+		Service: &experiment.Service{Users: []experiment.Users{users}}}
 	if f.recovery >= never {
 		r.Recovery.Broken = "100 % of the requests fail"
 	}

@@ -5,7 +5,6 @@ import (
 	"iter"
 	"testing"
 
-	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 	"github.com/ddsctl/ddsctl/scenarios/trial/trialtest"
@@ -29,7 +28,7 @@ func TestASweepKeepsTheContractOfTrials(t *testing.T) {
 		defer fake.work.Wait()
 
 		r, err := Run(t.Context(), disturbed{lab.Around(fake, fake.Snapshots), inner{fake}}, Options{
-			Actions: []Action{{Name: "buy", Send: format.Send{Workload: "buyers"}}},
+			Actions: []Action{{Name: "buy", Workload: "buyers"}},
 			Select:  func(all []Try) ([]Try, error) { return all[:1], nil },
 		})
 		if err != nil {

@@ -10,7 +10,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
 
@@ -120,7 +119,7 @@ func TestWhatAnotherActionHasWrittenIsNotBlamedOnATry(t *testing.T) {
 			return p.call("db", "SELECT orders", nothing)
 		}
 		o := onlyURL("error")
-		o.Actions = append(o.Actions, Action{Name: "POST /orders", Send: format.Send{Workload: "buyers", Operation: 2}})
+		o.Actions = append(o.Actions, Action{Name: "POST /orders", Workload: "buyers", Operation: 2})
 		r, err := Run(t.Context(), lab, o)
 		require.NoError(t, err)
 		require.Len(t, triesWith(r, expect.Holds), 2)

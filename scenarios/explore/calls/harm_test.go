@@ -81,7 +81,7 @@ func TestEachRouteHasItsOwnFinding(t *testing.T) {
 	bubble(t, "they make the same call", func(t *testing.T) {
 		blind := calling(2, "db INSERT notes")
 		o := onlyURL("lose-response")
-		o.Actions = append(o.Actions, Action{Name: "POST /notes", Send: format.Send{Workload: "buyers", Operation: 2}})
+		o.Actions = append(o.Actions, Action{Name: "POST /notes", Workload: "buyers", Operation: 2})
 
 		r, err := Run(t.Context(), twoActions{newShop(nil), blind, blind}, o)
 		require.NoError(t, err)

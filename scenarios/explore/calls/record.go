@@ -30,11 +30,11 @@ func ActionsOf(workloads []workload.Spec) []Action {
 		spec = spec.WithDefaults()
 		if len(spec.Steps) > 0 {
 			preparing := slices.IndexFunc(spec.Steps, func(op workload.Operation) bool { return !op.Prepare })
-			all = append(all, Action{Name: spec.Name, Send: format.Send{Workload: spec.Name}, preparing: preparing})
+			all = append(all, Action{Name: spec.Name, Workload: spec.Name, preparing: preparing})
 			continue
 		}
 		for i, op := range spec.Mix {
-			a := Action{Name: nameOf(op, spec), Send: format.Send{Workload: spec.Name, Operation: i + 1}}
+			a := Action{Name: nameOf(op, spec), Workload: spec.Name, Operation: i + 1}
 			if slices.ContainsFunc(all, func(other Action) bool { return other.Name == a.Name }) {
 				a.Name = fmt.Sprintf("%s (%s, operation %d)", a.Name, a.Workload, a.Operation)
 			}

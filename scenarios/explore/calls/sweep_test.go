@@ -46,7 +46,7 @@ func uncounted(name string) format.Invariant {
 }
 
 func options(invariants ...format.Invariant) Options {
-	action := Action{Name: "POST /checkout", Send: format.Send{Workload: "buyers", Operation: 1}}
+	action := Action{Name: "POST /checkout", Workload: "buyers", Operation: 1}
 	return Options{Actions: []Action{action}, Invariants: invariants}
 }
 

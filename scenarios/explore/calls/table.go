@@ -3,6 +3,7 @@ package calls
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/ddsctl/ddsctl/scenarios/expect"
 )
@@ -46,14 +47,15 @@ const (
 
 // Words returns the text with the numbers of the findings, such as "201 18ms [2]".
 func (c Cell) Words() string {
-	text := c.Text
+	var text strings.Builder
+	text.WriteString(c.Text)
 	for _, n := range c.Findings {
-		text += fmt.Sprintf(" [%d]", n)
+		fmt.Fprintf(&text, " [%d]", n)
 	}
 	if c.Unconfirmed {
-		text += " once"
+		text.WriteString(" once")
 	}
-	return text
+	return text.String()
 }
 
 // Table returns what the user got in each try.

@@ -264,7 +264,8 @@ func (c *client) one(ctx context.Context, key string) {
 			_ = c.sum(ctx, key)
 			return
 		}
-		_ = c.do(ctx, history.Operation{Function: history.Add, Key: key, Value: history.Of("1")}, func(ctx context.Context, _ *history.Operation) error {
+		add := history.Operation{Function: history.Add, Key: key, Value: new("1")}
+		_ = c.do(ctx, add, func(ctx context.Context, _ *history.Operation) error {
 			return c.store.add(ctx, key, 1)
 		})
 	case history.Set:
@@ -337,7 +338,7 @@ func (c *client) sum(ctx context.Context, key string) error {
 	return c.do(ctx, history.Operation{Function: history.Read, Key: key}, func(ctx context.Context, got *history.Operation) error {
 		n, err := c.store.sum(ctx, key)
 		if err == nil {
-			got.Value = history.Of(strconv.FormatInt(n, 10))
+			got.Value = new(strconv.FormatInt(n, 10))
 		}
 		return err
 	})

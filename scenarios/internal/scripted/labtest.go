@@ -49,7 +49,7 @@ func stamped(s telemetry.Snapshot, start time.Time) telemetry.Snapshot {
 	for i, t := range s.Traffic {
 		groups := []due.Group{
 			{First: from, Last: to - 1, Count: t.Completed - t.Failed},
-			{First: from, Last: to - 1, Count: t.Failed, Outcome: due.Outcome{Error: "refused"}},
+			{First: from, Last: to - 1, Count: t.Failed, Error: "refused"},
 		}
 		groups = slices.DeleteFunc(groups, func(g due.Group) bool { return g.Count == 0 })
 		s.Traffic[i].Since = s.Time.Add(-Interval)

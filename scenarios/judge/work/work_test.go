@@ -1,6 +1,7 @@
 package work
 
 import (
+	"maps"
 	"strings"
 	"testing"
 
@@ -44,9 +45,7 @@ func TestTheWorkBehindTheResponsesMustBeAsInTheHealthyLab(t *testing.T) {
 			"orders shard-1": {30}, "orders shard-2": {30}, "edge gateway": {60}, "gateway standby": {6},
 			"host gateway": {1},
 		}
-		for name, n := range changes {
-			all[name] = n
-		}
+		maps.Copy(all, changes)
 		return all
 	}
 	for name, c := range map[string]struct {

@@ -53,7 +53,7 @@ func TestAConclusionCanAskForMoreThanItsClaim(t *testing.T) {
 
 func TestAConclusionThatComparesNeedsBothNumbers(t *testing.T) {
 	step := Step{ConclusionIf: []string{"measured < baseline"}, Result: &Result{
-		TaskResult: format.TaskResult{Label: "after", Unit: "ms"}, Baseline: "before", Conclusion: "It is shorter.",
+		Label: "after", Unit: "ms", Baseline: "before", Conclusion: "It is shorter.",
 	}}
 	sentence := func(before *float64) string {
 		return step.Conclude(Verdict{Result: new(2400.0), Before: before}, nil, nil).Sentence

@@ -102,8 +102,8 @@ func TestTheDocumentExplainsEveryKey(t *testing.T) {
 	raw, err := os.ReadFile(document)
 	require.NoError(t, err)
 	schematest.Walk(reflect.TypeFor[model.Model](), func(typ reflect.Type) {
-		for i := range typ.NumField() {
-			key, _, _ := strings.Cut(typ.Field(i).Tag.Get("yaml"), ",")
+		for field := range typ.Fields() {
+			key, _, _ := strings.Cut(field.Tag.Get("yaml"), ",")
 			require.Contains(t, string(raw), "`"+key+"`", "%s.%s", typ.Name(), key)
 		}
 	})

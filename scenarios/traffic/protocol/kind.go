@@ -61,12 +61,10 @@ func refusal(text string) error { return &Failure{Kind: KindServer, Text: text} 
 
 // Broken reports whether the connection cannot be used after err.
 func Broken(err error) bool {
-	var failure *Failure
-	if errors.As(err, &failure) {
+	if failure, ok := errors.AsType[*Failure](err); ok {
 		return failure.broken
 	}
-	var told *outcome
-	if errors.As(err, &told) {
+	if told, ok := errors.AsType[*outcome](err); ok {
 		return told.broken
 	}
 	return true

@@ -172,8 +172,7 @@ func mysqlFailure(ctx context.Context, err error, w *witness) error {
 	if err == nil {
 		return nil
 	}
-	var answered *mysql.MySQLError
-	if errors.As(err, &answered) {
+	if answered, ok := errors.AsType[*mysql.MySQLError](err); ok {
 		const shutdown = 1053
 		return &Failure{Kind: KindServer, Text: answered.Error(), broken: answered.Number == shutdown}
 	}

@@ -156,8 +156,7 @@ func (c *postgresConn) run(ctx context.Context, op *sqlOp, r *Request) (rows int
 
 // postgresFailure classifies an error of the driver. closed is whether the driver has closed the connection.
 func postgresFailure(ctx context.Context, err error, w *witness, closed bool) error {
-	var answered *pgconn.PgError
-	if errors.As(err, &answered) {
+	if answered, ok := errors.AsType[*pgconn.PgError](err); ok {
 		return &Failure{Kind: KindServer, Text: answered.Error(), broken: closed}
 	}
 	if ctx.Err() != nil {

@@ -101,7 +101,7 @@ func TestPipelinedRequestsGetTheirOwnReplies(t *testing.T) {
 			}
 			batches.Add(1)
 			var out strings.Builder
-			for _, line := range strings.Split(string(buffer[:n]), "\r\n") {
+			for line := range strings.SplitSeq(string(buffer[:n]), "\r\n") {
 				if number, ok := strings.CutPrefix(line, "key:"); ok {
 					if strings.HasSuffix(number, "7") {
 						out.WriteString("-ERR no seven\r\n")

@@ -121,16 +121,16 @@ type Heal struct {
 
 // NewHeal returns the change that heals one or more faults.
 func NewHeal(l act.Lab, ids ...string) Heal {
-	h := Heal{IDs: ids}
-	h.Act = l.Heal(ids[0])
+	h := Heal{IDs: ids,
+		Act: l.Heal(ids[0])}
 	h.Args = append(h.Args, ids[1:]...)
 	return h
 }
 
 // NewHealAll returns the change that heals all faults.
 func NewHealAll(l act.Lab) Heal {
-	h := Heal{All: true}
-	h.Act = l.HealAll()
+	h := Heal{All: true,
+		Act: l.HealAll()}
 	return h
 }
 

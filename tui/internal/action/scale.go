@@ -15,7 +15,7 @@ type Scale struct {
 
 // NewScale returns the change from one number of replicas to another.
 func NewScale(l act.Lab, service string, from, to int) Scale {
-	back := Scale{Opaque{Plain: Plain{Act: l.Scale(service, to, from)}}, service, from}
+	back := Scale{Opaque{Act: l.Scale(service, to, from)}, service, from}
 	return Scale{Opaque{Plain{Act: l.Scale(service, from, to)}, back}, service, to}
 }
 

@@ -107,7 +107,7 @@ func (a *Actions) Submit(j *action.Job) tea.Cmd {
 
 // Fail reports an error as if a command had ended with it.
 func (a *Actions) Fail(command string, err error) {
-	failed := action.Plain{Act: act.Act{Line: command}}
+	failed := action.Plain{Line: command}
 	a.queue.Last = &action.Job{Action: failed, Output: action.Beside, Done: true, Err: err}
 	a.started(a.queue.Last)
 }

@@ -25,7 +25,7 @@ func TestAHeldPictureComparesWithTheTimeBeforeTheFault(t *testing.T) {
 		}
 		s.Nodes = []telemetry.Node{node("a", "keys", 100), node("b", "keys", keys)}
 	})
-	found := moment.Found{Moment: format.Moment{Mark: "b"}, Before: snapshots[40].Time, At: snapshots[119].Time}
+	found := moment.Found{Mark: "b", Before: snapshots[40].Time, At: snapshots[119].Time}
 	found.From = found.Before.Add(-moment.LeadIn)
 	held := func(declared format.View) []string {
 		view := New(declared)

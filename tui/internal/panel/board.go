@@ -27,7 +27,7 @@ type Board struct {
 }
 
 // NewBoard returns the board of a page.
-func NewBoard(env page.Env) *Board { return &Board{Nodes: Nodes{Env: env}} }
+func NewBoard(env page.Env) *Board { return &Board{Env: env} }
 
 // Graph returns the board's topology.
 func (b *Board) Graph() Graph { return Graph{Env: b.Env, Filter: b.Filter} }

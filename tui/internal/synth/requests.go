@@ -136,16 +136,17 @@ func (l *Lab) requests(key linkKey, rate float64, before *telemetry.Requests) *t
 		r.Total += before.Total
 	}
 	if c.publishes != "" {
-		r.Topics = append(r.Topics, telemetry.Topic{Name: c.publishes, Published: ptr(rate * (1 - o.failed))})
+		r.Topics = append(r.Topics, telemetry.Topic{Name: c.publishes, Published: new(rate * (1 - o.failed))})
 	}
 	if c.subscribes != "" && !l.gone[key.from] {
 		speech.operation = "Fetch"
-		r.Topics = append(r.Topics, telemetry.Topic{Name: c.subscribes, Received: ptr(rate * (1 - o.failed)), Lag: ptr[int64](0)})
+		r.Topics = append(r.Topics, telemetry.Topic{Name: c.subscribes, Received: new(rate * (1 - o.failed)),
+			Lag: new(int64(0))})
 	}
 	if rate == 0 {
 		return r
 	}
-	r.ErrorRate = ptr(o.failed)
+	r.ErrorRate = new(o.failed)
 	r.Operations = []telemetry.Operation{{Name: speech.operation, Rate: rate, ErrorRate: o.failed}}
 	if o.lost {
 		r.Unanswered, r.Opened, r.Resets, r.Latest.Unanswered = rate, rate, rate, sent

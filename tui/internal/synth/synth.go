@@ -319,8 +319,6 @@ func fan(c Call, all int) int {
 
 func (l *Lab) wobble(by float64) float64 { return 1 + (l.rnd.Float64()*2-1)*by }
 
-func ptr[T any](v T) *T { return &v }
-
 func (l *Lab) node(n telemetry.Node, links []telemetry.Link) telemetry.Node {
 	service := l.service(n.Service)
 	if service.Leader {
@@ -335,11 +333,11 @@ func (l *Lab) node(n telemetry.Node, links []telemetry.Link) telemetry.Node {
 		}
 	}
 	if service.Job {
-		n.Phase, n.Health, n.ExitCode = engine.PhaseExited, telemetry.HealthCompleted, ptr(0)
+		n.Phase, n.Health, n.ExitCode = engine.PhaseExited, telemetry.HealthCompleted, new(0)
 		return n
 	}
 	if l.gone[n.Name] {
-		n.Phase, n.Health, n.ExitCode = engine.PhaseExited, telemetry.HealthDown, ptr(137)
+		n.Phase, n.Health, n.ExitCode = engine.PhaseExited, telemetry.HealthDown, new(137)
 		return n
 	}
 	if left := l.restarts[n.Name]; left > 0 {
@@ -356,17 +354,17 @@ func (l *Lab) node(n telemetry.Node, links []telemetry.Link) telemetry.Node {
 			sent, received = sent+k.Forward.BytesPerSecond, received+k.Backward.BytesPerSecond
 		}
 	}
-	n.Received, n.Sent = ptr(received), ptr(sent)
-	n.CPU = ptr(math.Round((0.01+requests/9000)*l.wobble(0.2)*1000) / 1000)
+	n.Received, n.Sent = new(received), new(sent)
+	n.CPU = new(math.Round((0.01+requests/9000)*l.wobble(0.2)*1000) / 1000)
 	if service.Limit > 0 {
-		n.CPULimit = ptr(service.Limit)
-		n.CPU = ptr(min(*n.CPU, service.Limit))
+		n.CPULimit = new(service.Limit)
+		n.CPU = new(min(*n.CPU, service.Limit))
 	}
 	if v, ok := l.throttled[n.Name]; ok {
-		n.CPULimit, n.CPU = ptr(v), ptr(min(*n.CPU, v))
+		n.CPULimit, n.CPU = new(v), new(min(*n.CPU, v))
 	}
-	n.Memory = ptr(int64((12e6 + float64(n.Number)*1.5e6 + float64(l.step)*2e3)))
-	n.MemoryLimit = ptr(int64(128 << 20))
+	n.Memory = new(int64((12e6 + float64(n.Number)*1.5e6 + float64(l.step)*2e3)))
+	n.MemoryLimit = new(int64(128 << 20))
 	if len(service.Stats) > 0 {
 		n.Stats = maps.Clone(service.Stats)
 		if _, ok := n.Stats["ops_per_second"]; ok {

@@ -276,7 +276,7 @@ func (p Plot) line(field cell.Region, l Line, low, high float64) {
 				before = -1
 				continue
 			}
-			for dot := 0; dot < at; dot++ {
+			for dot := range at {
 				p.dot(field, left+i, rows-1-dot, l.Fill, l.Mark)
 			}
 		}

@@ -160,11 +160,11 @@ func align(w io.Writer, rows [][]string) {
 		}
 	}
 	for _, row := range rows {
-		line := ""
+		var line strings.Builder
 		for i, word := range row {
-			line += fmt.Sprintf("%-*s  ", widths[i], word)
+			fmt.Fprintf(&line, "%-*s  ", widths[i], word)
 		}
-		fmt.Fprintln(w, strings.TrimRight(line, " "))
+		fmt.Fprintln(w, strings.TrimRight(line.String(), " "))
 	}
 }
 

@@ -159,7 +159,8 @@ func (c *Counter) Seen(name string) Seen {
 	if s == nil {
 		return Seen{Numbers: []numbers.Range{}}
 	}
-	return Seen{Counts: Counts{Records: s.seen.Len() + s.repeated, Distinct: s.seen.Len(), Repeated: s.repeated}, Numbers: s.seen.Ranges()}
+	return Seen{Records: s.seen.Len() + s.repeated, Distinct: s.seen.Len(), Repeated: s.repeated,
+		Numbers: s.seen.Ranges()}
 }
 
 // Handler returns the counter's API.

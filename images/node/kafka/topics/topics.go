@@ -120,7 +120,7 @@ func create(ctx context.Context, client *kgo.Client, topics []Topic) error {
 		// With fewer in-sync replicas, writes with acks=all are rejected.
 		config := kmsg.NewCreateTopicsRequestTopicConfig()
 		config.Name = "min.insync.replicas"
-		config.Value = kmsg.StringPtr(strconv.Itoa(t.InSync))
+		config.Value = new(strconv.Itoa(t.InSync))
 		topic.Configs = append(topic.Configs, config)
 		request.Topics = append(request.Topics, topic)
 	}
@@ -149,7 +149,7 @@ func whole(ctx context.Context, client *kgo.Client, topics []Topic) error {
 	for _, t := range topics {
 		copies[t.Name] = int(t.Copies)
 		topic := kmsg.NewMetadataRequestTopic()
-		topic.Topic = kmsg.StringPtr(t.Name)
+		topic.Topic = new(t.Name)
 		request.Topics = append(request.Topics, topic)
 	}
 	answer, err := request.RequestWith(ctx, client)

@@ -184,9 +184,9 @@ func TestCasesThatAMachineCannotRunAreLeftOut(t *testing.T) {
 		Machine
 		not []string
 	}{
-		{Machine{Info: engine.Info{Arch: "x86_64"}}, nil},
-		{Machine{Info: engine.Info{Arch: "aarch64"}}, everything[2:4]},
-		{Machine{Info: engine.Info{Arch: "amd64", Rootless: true, CgroupVersion: "1"}}, everything[1:2]},
+		{Machine{Arch: "x86_64"}, nil},
+		{Machine{Arch: "aarch64"}, everything[2:4]},
+		{Machine{Arch: "amd64", Rootless: true, CgroupVersion: "1"}, everything[1:2]},
 		{Machine{engine.Info{Arch: "amd64"}, &wire.Capabilities{Cut: works, Loss: works}}, everything[5:]},
 	} {
 		for _, words := range everything {

@@ -45,7 +45,7 @@ func (m Machine) Runs(c Case) bool {
 
 // Optional returns the cases that need an x86-64 processor, as LAB/EXERCISE in a class.
 func Optional(all []Case) (names []string) {
-	arm := Machine{Info: engine.Info{Arch: "aarch64"}}
+	arm := Machine{Arch: "aarch64"}
 	for _, c := range all {
 		if !arm.Runs(c) {
 			names = append(names, c.Progress()+"/"+c.Exercise().ID)

@@ -42,15 +42,16 @@ func (s System) lines() []string {
 
 	var lines []string
 	for row := range rows {
-		line := "  "
+		var line strings.Builder
+		line.WriteString("  ")
 		for i, column := range s {
 			if i > 0 {
-				line += connector(s[i-1], column, row)
+				line.WriteString(connector(s[i-1], column, row))
 			}
-			line += columnRow(column, row)
+			line.WriteString(columnRow(column, row))
 		}
 
-		if trimmed := strings.TrimRight(line, " "); trimmed != "" {
+		if trimmed := strings.TrimRight(line.String(), " "); trimmed != "" {
 			lines = append(lines, trimmed)
 		}
 	}

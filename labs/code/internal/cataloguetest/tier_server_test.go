@@ -39,7 +39,8 @@ func TestATierStopsAProgramThatIsInAnEndlessLoop(t *testing.T) {
 import email.message, socket, threading
 import runaway, tier, tier_server, tier_settings
 runaway.MAX_TOTAL = 0.3
-service = tier_server.Service("gateway", tier_settings.Settings(), tier.load("code/testdata/programs/endless_service.py"))
+program = tier.load("code/testdata/programs/endless_service.py")
+service = tier_server.Service("gateway", tier_settings.Settings(), program)
 caller, _other = socket.socketpair()
 def request():
     statuses.append(service.respond(email.message.Message(), caller).status)

@@ -198,7 +198,7 @@ func Links(project *types.Project, kindOf func(service string) string) []Link {
 		for _, word := range slices.Concat(s.Entrypoint, s.Command) {
 			for _, to := range g.mentioned(word) {
 				if to.explicit {
-					add(Link{Link: format.Link{From: name, To: to.service, Port: to.port}, Why: "named in its command"})
+					add(Link{From: name, To: to.service, Port: to.port, Why: "named in its command"})
 				}
 			}
 		}

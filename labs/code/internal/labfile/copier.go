@@ -104,8 +104,8 @@ func (c *Copier) Copy(ctx context.Context, from fs.FS, name string, entry fs.Dir
 // Undo removes exactly the files and folders that were created.
 func (c *Copier) Undo() error {
 	var errs []error
-	for i := len(c.made) - 1; i >= 0; i-- {
-		if err := os.Remove(c.made[i]); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	for _, v := range slices.Backward(c.made) {
+		if err := os.Remove(v); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			errs = append(errs, err)
 		}
 	}

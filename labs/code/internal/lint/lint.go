@@ -96,8 +96,7 @@ func (l *linter) at(severity diag.Severity, path, format string, args ...any) {
 
 // problemsOf returns the problems in an error, or the error itself as a problem.
 func problemsOf(file string, err error) diag.Problems {
-	var problems diag.Problems
-	if errors.As(err, &problems) {
+	if problems, ok := errors.AsType[diag.Problems](err); ok {
 		return problems
 	}
 	return diag.Problems{{File: file, Severity: diag.Error, Text: err.Error()}}

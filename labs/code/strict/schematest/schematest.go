@@ -37,9 +37,9 @@ func Walk(root reflect.Type, visit func(reflect.Type)) {
 			}
 			seen[t] = true
 			visit(t)
-			for i := range t.NumField() {
-				if t.Field(i).IsExported() && t.Field(i).Tag.Get("yaml") != "-" {
-					walk(t.Field(i).Type)
+			for field := range t.Fields() {
+				if field.IsExported() && field.Tag.Get("yaml") != "-" {
+					walk(field.Type)
 				}
 			}
 		}

@@ -2,6 +2,7 @@ package contract
 
 import (
 	"context"
+	"maps"
 	"testing"
 	"time"
 
@@ -20,9 +21,7 @@ func beside(t *testing.T, w *world) {
 	theirs := func(service string, more map[string]string, change func(*engine.ContainerSpec)) string {
 		id := w.create(service, forever, func(s *engine.ContainerSpec) {
 			s.Labels = map[string]string{engine.LabelProject: w.project, engine.LabelService: service, engine.LabelNumber: "1"}
-			for k, v := range more {
-				s.Labels[k] = v
-			}
+			maps.Copy(s.Labels, more)
 			change(s)
 		})
 		require.NoError(t, w.StartContainer(ctx, id))

@@ -9,6 +9,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"slices"
 	"strconv"
@@ -177,9 +178,7 @@ func (w *world) clear() {
 
 func (w *world) labels(more map[string]string) map[string]string {
 	labels := map[string]string{engine.LabelProject: w.project, engine.LabelLab: "contract"}
-	for k, v := range more {
-		labels[k] = v
-	}
+	maps.Copy(labels, more)
 	return labels
 }
 

@@ -3,6 +3,7 @@ package contract
 import (
 	"context"
 	"fmt"
+	"maps"
 	"net"
 	"net/netip"
 	"testing"
@@ -16,9 +17,7 @@ import (
 func labels(t *testing.T, w *world) {
 	ctx := t.Context()
 	odd := map[string]string{"a": "", "b.c/d": "with = and , and \"quotes\"", "unicode": "ж"}
-	for name, value := range w.labels(nil) {
-		odd[name] = value
-	}
+	maps.Copy(odd, w.labels(nil))
 	_, err := w.CreateContainer(ctx, w.spec("s", forever, func(s *engine.ContainerSpec) { s.Labels = odd }))
 	require.NoError(t, err)
 	n, err := w.CreateNetwork(ctx, engine.NetworkSpec{Name: w.project + "_n", Labels: odd})

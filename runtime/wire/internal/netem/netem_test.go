@@ -94,8 +94,8 @@ func TestTheSettingsAreWrittenAsTheKernelReadsThem(t *testing.T) {
 func tokens(s settings, device netlink.Link) error {
 	const bytes = 16 << 10
 	return netlink.QdiscReplace(&netlink.Tbf{
-		QdiscAttrs: netlink.QdiscAttrs{LinkIndex: device.Attrs().Index, Handle: netlink.MakeHandle(1, 0), Parent: netlink.HANDLE_ROOT},
-		Rate:       uint64(s.rate) / 8, Limit: 1 << 20, Buffer: uint32(float64(bytes) / float64(s.rate/8) * 1e9 / 64),
+		LinkIndex: device.Attrs().Index, Handle: netlink.MakeHandle(1, 0), Parent: netlink.HANDLE_ROOT,
+		Rate: uint64(s.rate) / 8, Limit: 1 << 20, Buffer: uint32(float64(bytes) / float64(s.rate/8) * 1e9 / 64),
 	})
 }
 

@@ -201,8 +201,8 @@ func retained(v reflect.Value, seen map[uintptr]bool) (size int) {
 			return int(v.Type().Elem().Size()) + retained(v.Elem(), seen)
 		}
 	case reflect.Struct:
-		for i := range v.NumField() {
-			size += retained(v.Field(i), seen)
+		for _, field := range v.Fields() {
+			size += retained(field, seen)
 		}
 	case reflect.Slice:
 		size = v.Cap() * int(v.Type().Elem().Size())

@@ -35,7 +35,7 @@ type link struct {
 }
 
 func newLink(name wire.Link) *link {
-	return &link{name: name, latencies: map[float64]uint64{}, sampling: sampling{chosen: Buckets, reading: Buckets}}
+	return &link{name: name, latencies: map[float64]uint64{}, chosen: Buckets, reading: Buckets}
 }
 
 // suggest names the protocol of a link that has had no request yet.

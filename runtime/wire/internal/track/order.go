@@ -76,7 +76,7 @@ func (t *Tracker) reorder(h *half, sequence uint32, data []byte, read func([]byt
 		t.holes.newest = h.hole
 		t.assembler.AssembleWithTimestamp(id, &layers.TCP{SYN: true, Seq: h.next - 1}, t.now)
 	}
-	t.assembler.AssembleWithTimestamp(h.hole.id, &layers.TCP{Seq: sequence, BaseLayer: layers.BaseLayer{Payload: data}}, t.now)
+	t.assembler.AssembleWithTimestamp(h.hole.id, &layers.TCP{Seq: sequence, Payload: data}, t.now)
 	complete := !h.hole.skipped
 	if !complete || !after(h.highest, h.next) {
 		t.skip(h)

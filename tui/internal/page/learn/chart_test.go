@@ -14,8 +14,8 @@ func TestALongUnitDoesNotCutOffTheMeasuredNumber(t *testing.T) {
 		"%":          "you: 0.4 %  now: 0.416 %",
 		"requests/s": "you: 0.4  now: 0.416 requests/s",
 	} {
-		m := lesson.Measurement{Live: true, Points: []lesson.Point{{Value: 0.416}}}
-		m.Prediction = &lessonport.Prediction{Answer: 0.4, Unit: unit}
+		m := lesson.Measurement{Live: true, Points: []lesson.Point{{Value: 0.416}},
+			Prediction: &lessonport.Prediction{Answer: 0.4, Unit: unit}}
 		assert.Equal(t, want, summary(&m))
 	}
 }

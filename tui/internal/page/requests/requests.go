@@ -118,7 +118,7 @@ func (p *requests) collectRequests() (rows []pane.RequestRow) {
 	for _, s := range slices.Backward(p.Lab.Feed.Shown()) {
 		for _, e := range slices.Backward(s.Events) {
 			if e.Kind == "fault" {
-				rows = append(rows, pane.RequestRow{Exchange: telemetry.Exchange{Time: e.Time.In(zone)}, Fault: e.Text})
+				rows = append(rows, pane.RequestRow{Time: e.Time.In(zone), Fault: e.Text})
 			}
 		}
 		for _, e := range slices.Backward(p.Lab.Feed.Archive().Select(s, selects)) {

@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/http"
 	"regexp"
+	"strings"
 	"time"
 )
 
@@ -57,17 +58,18 @@ func page() string {
 		// The scrape itself has succeeded. The other figures are unknown, which is not the same as 0.
 		return "# TYPE redis_up gauge\nredis_up 0\n"
 	}
-	text := "# TYPE redis_up gauge\nredis_up 1\n"
+	var text strings.Builder
+	text.WriteString("# TYPE redis_up gauge\nredis_up 1\n")
 	// A counter drops if Redis restarts. Prometheus expects that, and corrects its rates.
 	for _, field := range counterLine.FindAllStringSubmatch(info, -1) {
 		name := "redis_" + field[1] + "_total"
-		text += fmt.Sprintf("# TYPE %s counter\n%s %s\n", name, name, field[2])
+		fmt.Fprintf(&text, "# TYPE %s counter\n%s %s\n", name, name, field[2])
 	}
-	text += "# TYPE redis_db_keys gauge\n"
+	text.WriteString("# TYPE redis_db_keys gauge\n")
 	for _, field := range databaseLine.FindAllStringSubmatch(info, -1) {
-		text += fmt.Sprintf("redis_db_keys{db=%q} %s\n", field[1], field[2])
+		fmt.Fprintf(&text, "redis_db_keys{db=%q} %s\n", field[1], field[2])
 	}
-	return text
+	return text.String()
 }
 
 func metrics(w http.ResponseWriter, _ *http.Request) {

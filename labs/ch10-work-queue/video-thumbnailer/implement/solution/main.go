@@ -133,7 +133,7 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	for _, item := range strings.Fields(string(saved)) {
+	for item := range strings.FieldsSeq(string(saved)) {
 		finished[item] = true
 	}
 	http.HandleFunc("POST /tasks", take)

@@ -61,23 +61,23 @@ func (w *writer) workload(p *pod) {
 		w.container(p, name)
 	}
 	w.podWords(p)
-	template := kube.PodTemplateSpec{ObjectMeta: kube.ObjectMeta{Labels: p.labels}, Spec: p.spec}
+	template := kube.PodTemplateSpec{Labels: p.labels, Spec: p.spec}
 	replicas := int32(min(first.Scale, math.MaxInt32))
 	switch {
 	case w.isJob(p):
 		template.Spec.RestartPolicy = kube.RestartPolicyOnFailure
 		w.dropClaims(p, &template.Spec)
-		job := &kube.Job{TypeMeta: kube.TypeMeta{APIVersion: "batch/v1", Kind: "Job"}, ObjectMeta: w.meta(p.name),
+		job := &kube.Job{APIVersion: "batch/v1", Kind: "Job", ObjectMeta: w.meta(p.name),
 			Spec: kube.JobSpec{Parallelism: &replicas, Completions: &replicas, Template: template}}
 		w.add("Job", p.name, job)
 	case len(p.claims) > 0:
-		set := &kube.StatefulSet{TypeMeta: kube.TypeMeta{APIVersion: "apps/v1", Kind: "StatefulSet"}, ObjectMeta: w.meta(p.name),
+		set := &kube.StatefulSet{APIVersion: "apps/v1", Kind: "StatefulSet", ObjectMeta: w.meta(p.name),
 			Spec: kube.StatefulSetSpec{Replicas: &replicas, Selector: w.selector(p.name), Template: template, ServiceName: p.name,
 				PodManagementPolicy: kube.ParallelPodManagement, VolumeClaimTemplates: p.claims}}
 		set.Name = p.setName()
 		w.add("StatefulSet", set.Name, set)
 	default:
-		deployment := &kube.Deployment{TypeMeta: kube.TypeMeta{APIVersion: "apps/v1", Kind: "Deployment"}, ObjectMeta: w.meta(p.name),
+		deployment := &kube.Deployment{APIVersion: "apps/v1", Kind: "Deployment", ObjectMeta: w.meta(p.name),
 			Spec: kube.DeploymentSpec{Replicas: &replicas, Selector: w.selector(p.name), Template: template}}
 		w.add("Deployment", p.name, deployment)
 	}

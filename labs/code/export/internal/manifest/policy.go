@@ -52,7 +52,7 @@ func (w *writer) policies() {
 			spec.PolicyTypes, spec.Egress = append(spec.PolicyTypes, kube.PolicyTypeEgress), w.egress(p)
 		}
 		w.add("NetworkPolicy", p.name, &kube.NetworkPolicy{ObjectMeta: w.meta(p.name), Spec: spec,
-			TypeMeta: kube.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"}})
+			APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"})
 	}
 }
 

@@ -105,7 +105,7 @@ func (w *writer) serve(p *pod) {
 	}
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
-		w.add("Service", name, &kube.Service{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Service"}, ObjectMeta: w.meta(name),
+		w.add("Service", name, &kube.Service{APIVersion: "v1", Kind: "Service", ObjectMeta: w.meta(name),
 			// As in Compose, a name refers to the containers even if they are not ready.
 			Spec: kube.ServiceSpec{ClusterIP: kube.ClusterIPNone, PublishNotReadyAddresses: true, Selector: w.labels(p.name), Ports: ports}})
 	}
@@ -126,7 +126,7 @@ func (w *writer) publish(p *pod, open, hidden []kube.ServicePort) {
 		w.stepOn(name, "the ports for all addresses are open on every machine; `kubectl get service %s` lists them",
 			anyService)
 	}
-	w.add("Service", name, &kube.Service{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Service"},
+	w.add("Service", name, &kube.Service{APIVersion: "v1", Kind: "Service",
 		ObjectMeta: w.meta(name), Spec: spec})
 
 	for _, x := range hidden {

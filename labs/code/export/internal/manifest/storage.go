@@ -80,7 +80,7 @@ func (w *writer) memory(p *pod, c *kube.Container, name, target string, size int
 		limit := kube.Bytes(size)
 		empty.SizeLimit = &limit
 	}
-	p.add(kube.Volume{Name: name, VolumeSource: kube.VolumeSource{EmptyDir: empty}})
+	p.add(kube.Volume{Name: name, EmptyDir: empty})
 	c.VolumeMounts = append(c.VolumeMounts, kube.VolumeMount{Name: name, MountPath: target, ReadOnly: readOnly})
 }
 
@@ -89,7 +89,7 @@ func (w *writer) memory(p *pod, c *kube.Container, name, target string, size int
 func (w *writer) volume(p *pod, c *kube.Container, i int, v types.ServiceVolumeConfig) {
 	if v.Source == "" {
 		name := w.derived(volumeScope, "%s-volume-%d", c.Name, i)
-		p.add(kube.Volume{Name: name, VolumeSource: kube.VolumeSource{EmptyDir: &kube.EmptyDirVolumeSource{}}})
+		p.add(kube.Volume{Name: name, EmptyDir: &kube.EmptyDirVolumeSource{}})
 		c.VolumeMounts = append(c.VolumeMounts, kube.VolumeMount{Name: name, MountPath: v.Target, ReadOnly: v.ReadOnly})
 		return
 	}
@@ -107,21 +107,22 @@ func (w *writer) volume(p *pod, c *kube.Container, i int, v types.ServiceVolumeC
 	switch {
 	case shared:
 		claim.AccessModes = []string{kube.ReadWriteMany}
-		p.add(kube.Volume{Name: name, VolumeSource: kube.VolumeSource{PersistentVolumeClaim: &kube.PersistentVolumeClaimVolumeSource{ClaimName: name}}})
+		p.add(kube.Volume{Name: name, PersistentVolumeClaim: &kube.PersistentVolumeClaimVolumeSource{ClaimName: name}})
 		if !w.claims[name] {
 			w.claims[name] = true
 			w.note("the volume %s is used by %s: its claim needs storage that several nodes can write to (ReadWriteMany)", v.Source, strings.Join(users, ", "))
-			w.add("PersistentVolumeClaim", name, &kube.PersistentVolumeClaim{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "PersistentVolumeClaim"},
-				ObjectMeta: w.meta(name), Spec: claim})
+			w.add("PersistentVolumeClaim", name,
+				&kube.PersistentVolumeClaim{APIVersion: "v1", Kind: "PersistentVolumeClaim",
+					ObjectMeta: w.meta(name), Spec: claim})
 		}
 	case config.DriverOpts["type"] == "tmpfs":
 		empty := &kube.EmptyDirVolumeSource{Medium: kube.StorageMediumMemory}
 		if size > 0 {
 			empty.SizeLimit = &storage
 		}
-		p.add(kube.Volume{Name: name, VolumeSource: kube.VolumeSource{EmptyDir: empty}})
+		p.add(kube.Volume{Name: name, EmptyDir: empty})
 	case !slices.ContainsFunc(p.claims, func(have kube.PersistentVolumeClaim) bool { return have.Name == name }):
-		p.claims = append(p.claims, kube.PersistentVolumeClaim{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "PersistentVolumeClaim"},
+		p.claims = append(p.claims, kube.PersistentVolumeClaim{APIVersion: "v1", Kind: "PersistentVolumeClaim",
 			ObjectMeta: w.meta(name), Spec: claim})
 	}
 	mount := kube.VolumeMount{Name: name, MountPath: v.Target, ReadOnly: v.ReadOnly}
@@ -175,7 +176,7 @@ func (w *writer) checkClaims() error {
 // dropClaims gives a Job temporary storage, because Jobs do not support claim templates.
 func (w *writer) dropClaims(p *pod, spec *kube.PodSpec) {
 	for _, claim := range p.claims {
-		spec.Volumes = append(spec.Volumes, kube.Volume{Name: claim.Name, VolumeSource: kube.VolumeSource{EmptyDir: &kube.EmptyDirVolumeSource{}}})
+		spec.Volumes = append(spec.Volumes, kube.Volume{Name: claim.Name, EmptyDir: &kube.EmptyDirVolumeSource{}})
 		w.noteOn(p.services[0], "its data in the volume %s is deleted with it", claim.Name)
 	}
 }
@@ -204,7 +205,7 @@ func (w *writer) bind(p *pod, c *kube.Container, service string, i int, v types.
 		}
 	}
 	name := w.derived(volumeScope, "%s-bind-%d", c.Name, i)
-	p.add(kube.Volume{Name: name, VolumeSource: kube.VolumeSource{EmptyDir: &kube.EmptyDirVolumeSource{}}})
+	p.add(kube.Volume{Name: name, EmptyDir: &kube.EmptyDirVolumeSource{}})
 	c.VolumeMounts = append(c.VolumeMounts, kube.VolumeMount{Name: name, MountPath: v.Target, ReadOnly: v.ReadOnly})
 	w.noteOn(service, "the folder at %s is empty, because Compose mounts a folder of this machine there; "+
 		"put its files into the image", v.Target)
@@ -255,7 +256,7 @@ func (w *writer) file(p *pod, c *kube.Container, service, kind string, i int, re
 	if !w.configs[key] {
 		w.configs[key] = true
 		if kind == "secret" {
-			w.add("Secret", name, &kube.Secret{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "Secret"}, ObjectMeta: w.meta(name),
+			w.add("Secret", name, &kube.Secret{APIVersion: "v1", Kind: "Secret", ObjectMeta: w.meta(name),
 				Type: kube.SecretTypeOpaque, Data: map[string][]byte{dataKey: content}})
 		} else {
 			w.configMap(name, dataKey, content)
@@ -269,7 +270,7 @@ func (w *writer) file(p *pod, c *kube.Container, service, kind string, i int, re
 const dataKey = "content"
 
 func (w *writer) configMap(name, key string, content []byte) {
-	m := &kube.ConfigMap{TypeMeta: kube.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"}, ObjectMeta: w.meta(name)}
+	m := &kube.ConfigMap{APIVersion: "v1", Kind: "ConfigMap", ObjectMeta: w.meta(name)}
 	if utf8.Valid(content) {
 		m.Data = map[string]string{key: string(content)}
 	} else {
