@@ -444,7 +444,7 @@ lecture-test: build ##[5 min] give a lecture on sharded-redis to a phone in Chro
 	.ci/tests/lecture
 
 .PHONY: bench
-bench: build ## compare ddsctl with other tools, and update docs/benchmarks.md (about 27 minutes; BENCH_QUICK=1 for a quick run)
+bench: build ## compare ddsctl with other tools, and update docs/benchmarks.md (about 35 minutes; BENCH_QUICK=1 for a quick run)
 	bench/all.sh
 
 .PHONY: bench-growth

@@ -274,9 +274,7 @@ func (l *Lab) Snapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error
 
 // PromptSnapshots is like Snapshots, for a person who waits: see collect.Options.Prompt.
 func (l *Lab) PromptSnapshots(ctx context.Context) iter.Seq2[telemetry.Snapshot, error] {
-	options := l.watching()
-	options.Prompt = true
-	return l.watch(ctx, options)
+	return l.watch(ctx, l.promptly(l.watching()))
 }
 
 // Tap is like Snapshots, but the Snapshots also contain the single requests that tap selects.
@@ -293,9 +291,14 @@ func (l *Lab) TapWithViews(ctx context.Context, tap telemetry.Tap) iter.Seq2[tel
 
 // PromptTapWithViews is like TapWithViews, for a person who waits: see collect.Options.Prompt.
 func (l *Lab) PromptTapWithViews(ctx context.Context, tap telemetry.Tap) iter.Seq2[telemetry.Snapshot, error] {
-	options := l.watchingViews(tap)
+	return l.watch(ctx, l.promptly(l.watchingViews(tap)))
+}
+
+// promptly also lends the handle's connection to the wire, because another one would start a process.
+func (l *Lab) promptly(options collect.Options) collect.Options {
 	options.Prompt = true
-	return l.watch(ctx, options)
+	options.Wire = func(ctx context.Context) (*control.Client, error) { return l.helper(ctx, engine.HelperWire) }
+	return options
 }
 
 func (l *Lab) watchingViews(tap telemetry.Tap) collect.Options {

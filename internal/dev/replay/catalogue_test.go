@@ -23,10 +23,10 @@ The labs follow the chapters of Brendan Burns' *Designing Distributed Systems*. 
 ` + "`ddsctl learn LAB`" + ` starts its [lesson](learning.md). The [syllabus](syllabus.md) suggests an order.
 
 - The labs in **bold** are the *short path*. Begin with them: they cover the main ideas in a weekend.
-- The parentheses name the language that you will edit. *config* means a server's configuration file, as for nginx.
+- *config* means a server's configuration file, as for nginx.
 - The minutes are an estimate. We measured how long you wait for the lab, and assumed how long you read and think.
-- *program* means that the lab has a [programming exercise](implement.md), in which you write one of its services.
-- *incidents* means that you can also [look for a hidden fault](incident.md) in the lab.
+- In a [programming exercise](implement.md), you write one of the lab's services yourself.
+- In an [incident](incident.md), you look for a hidden fault in the lab.
 `
 
 func TestTheListOfLabsIsTheCatalogue(t *testing.T) {
@@ -55,9 +55,9 @@ func listOfLabs(t *testing.T) string {
 		if entry.ShortPath {
 			name = "**" + name + "**"
 		}
-		notes := demandsOf(t, entry.Slug).String()
+		notes := "you edit " + demandsOf(t, entry.Slug).String()
 		if names := extras(entry); len(names) > 0 {
-			notes += "; " + strings.Join(names, ", ")
+			notes += "; also has " + strings.Join(names, " and ")
 		}
 		fmt.Fprintf(&b, "- %s (%s): %s", name, notes, entry.Summary)
 		if earlier := curriculum.BuildsOn(entry.Slug); len(earlier) > 0 {
@@ -94,7 +94,8 @@ func chapterHeading(t *testing.T, entry labs.Entry) string {
 
 // extras names what a lab has besides its lesson.
 func extras(entry labs.Entry) (names []string) {
-	for _, extra := range []struct{ file, name string }{{"implement", "program"}, {"incidents.yaml", "incidents"}} {
+	all := []struct{ file, name string }{{"implement", "a programming exercise"}, {"incidents.yaml", "incidents"}}
+	for _, extra := range all {
 		if _, err := os.Stat("labs/" + entry.Path + "/" + extra.file); err == nil {
 			names = append(names, extra.name)
 		}

@@ -4,7 +4,7 @@ chapter: 9
 pattern: ownership election
 section: "Hands On: Implementing Leases in etcd"
 terms: [lease, TTL, keep-alive, failover, network partition, split brain, clock drift, etcd]
-summary: An owner keeps a resource for as long as it can renew its lease. You cut it off from etcd, measure the failover, change its loop so that it stops before its lease ends, and choose a TTL.
+summary: An owner keeps a resource for as long as it can renew its lease. You cut the owner off from etcd, measure the failover, make the owner stop before its lease ends, and choose a TTL.
 
 cluster: A cluster has no `ddsctl lab shell`, so skip the commands that use it.
 

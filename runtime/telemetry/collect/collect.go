@@ -15,6 +15,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/ready"
@@ -58,9 +59,12 @@ type Options struct {
 	Routes []telemetry.Route
 	// Printers are repeated while the lab is watched. Their metrics need About.Series.
 	Printers []Printer
-	// Prompt adds a Snapshot as soon as the wire is connected, and whenever a fault or a node's phase has changed. It
-	// is for people who wait for the screen; measurements need Snapshots at regular intervals.
+	// Prompt adds a Snapshot as soon as the wire is connected or the first CPU figures have come from the engine, and
+	// whenever a fault or a node's phase has changed. It is for people who wait for the screen; measurements need
+	// Snapshots at regular intervals.
 	Prompt bool
+	// Wire, if set, lends an open connection to the wire, which Watch then uses instead of its own.
+	Wire func(ctx context.Context) (*control.Client, error)
 }
 
 // Watch yields a Snapshot at every interval until the loop ends or ctx is done. It yields an error, and ends, only if

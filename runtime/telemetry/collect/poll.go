@@ -37,10 +37,11 @@ const firstUsageSpan = DefaultInterval
 // pollUsage asks the engine for the resource usage of containers while their cgroups cannot be read.
 func (c *collector) pollUsage(ctx context.Context) {
 	pause(ctx, headStart, c.latest.sampled)
-	wait := firstUsageSpan
-	for ctx.Err() == nil {
-		next := time.Now().Add(wait)
-		wait = usageEvery
+	for round := 1; ctx.Err() == nil; round++ {
+		next := time.Now().Add(usageEvery)
+		if round == 1 {
+			next = time.Now().Add(firstUsageSpan)
+		}
 		state, _ := c.latest.current()
 		c.latest.mu.Lock()
 		read := c.latest.sample != nil && c.latest.sample.Cgroup != ""
@@ -49,6 +50,9 @@ func (c *collector) pollUsage(ctx context.Context) {
 			state.Containers = nil
 		}
 		c.askUsage(ctx, state)
+		if round == 2 && !read {
+			notify(c.latest.news)
+		}
 		pause(ctx, time.Until(next), nil)
 	}
 }

@@ -1,6 +1,7 @@
 package collect_test
 
 import (
+	"context"
 	"iter"
 	"testing"
 	"testing/synctest"
@@ -8,7 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/collect"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -94,5 +97,26 @@ func TestANewWireIsToldTheNodesAsSoonAsItRuns(t *testing.T) {
 		require.Len(t, told, 2)
 		require.Equal(t, "ok", source(s, "wire").State)
 		require.Less(t, took, collect.DefaultInterval, "it does not sit out the pause between two attempts")
+	})
+}
+
+func TestALentConnectionIsUsedAndStaysOpen(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, o := newLab(t), options()
+		lent, err := helper.Dial(t.Context(), l, "demo", engine.HelperWire)
+		require.NoError(t, err)
+		o.Wire = func(context.Context) (*control.Client, error) { return lent, nil }
+
+		for s, err := range collect.Watch(t.Context(), l, o) {
+			require.NoError(t, err)
+			require.Equal(t, "ok", source(s, "wire").State)
+			break
+		}
+
+		require.Len(t, l.streams, 1, "connections to the wire")
+		_, err = wire.NewClient(lent).Records(t.Context())
+		require.NoError(t, err)
+		require.NoError(t, lent.Close())
+		l.sessions.Wait()
 	})
 }

@@ -47,17 +47,27 @@ func wordsOf(err error) string {
 	return err.Error()
 }
 
+// connectWire returns a connection to the wire. Call release when it is no longer needed.
+func (c *collector) connectWire(ctx context.Context, state engine.State) (_ *control.Client, release func(), _ error) {
+	if c.options.Wire != nil {
+		lent, err := c.options.Wire(ctx)
+		return lent, func() {}, err
+	}
+	own, err := helper.DialIn(ctx, c.engine, state, c.options.About.Project, engine.HelperWire)
+	return own, func() { _ = own.Close() }, err
+}
+
 // wire reads from the wire helper until the connection or the helper is lost.
 func (c *collector) wire(ctx context.Context, state engine.State) error {
 	container, err := helper.Find(state, engine.HelperWire)
 	if err != nil {
 		return err
 	}
-	connection, err := helper.DialIn(ctx, c.engine, state, c.options.About.Project, engine.HelperWire)
+	connection, release, err := c.connectWire(ctx, state)
 	if err != nil {
 		return err
 	}
-	defer func() { _ = connection.Close() }()
+	defer release()
 	client := wire.NewClient(connection)
 	// Send the nodes' addresses first, so that no link is counted under a wrong name.
 	topology := helper.Topology(c.options.About.Project, state)
