@@ -83,7 +83,7 @@ func TestAMeasurementGetsOnlyRegularSnapshots(t *testing.T) {
 	})
 }
 
-func TestANewWireIsToldTheNodesAsSoonAsItRuns(t *testing.T) {
+func TestANewWireIsReadAsSoonAsItRuns(t *testing.T) {
 	watchSlowly(t, true, func(l *lab, next func() (telemetry.Snapshot, time.Duration)) {
 		next()
 
@@ -93,8 +93,10 @@ func TestANewWireIsToldTheNodesAsSoonAsItRuns(t *testing.T) {
 		l.events <- engine.Event{Kind: engine.KindContainer, Action: "start", ID: "wire2"}
 		s, took := next()
 
-		told, _ := l.heard()
-		require.Len(t, told, 2)
+		l.mu.Lock()
+		connections := len(l.streams)
+		l.mu.Unlock()
+		require.Equal(t, 1, connections, "to the new wire")
 		require.Equal(t, "ok", source(s, "wire").State)
 		require.Less(t, took, collect.DefaultInterval, "it does not sit out the pause between two attempts")
 	})

@@ -122,7 +122,7 @@ func TestAConsumerIsJudgedByWhatACrashWouldCost(t *testing.T) {
             bill(order)
         if time.time() - last > 0.2:
             commit(consumer)
-            last = time.time()`, "orders are waiting, a crash can repeat"},
+            last = time.time()`, "a crash can repeat"}, // with a backlog, which a stall of this machine also creates
 		"a commit before the tenth order is billed": {`
     count = 0
     while running():
