@@ -111,7 +111,7 @@ func (b *Board) addedFinding(a class.Assignment, at exerciseID, earned float64, 
 	x, _ := b.course.exercise(at.lab, at.id)
 	name := at.lab + "/" + at.id
 	f := attention.Finding{Exercises: []string{name}, Points: float64(x.Worth) - earned,
-		Reason: attention.Reason{Kind: attention.Added, Why: "the exercise was added " + when}}
+		Kind: attention.Added, Why: "the exercise was added " + when}
 	var others []string
 	for _, other := range b.exercisesIn(a) {
 		if other != at && !b.course.isAddedAfter(other, a.Due) {

@@ -124,9 +124,9 @@ func (b *Board) withdrawnFindings(s *student, a class.Assignment, now time.Time)
 		if len(l.Versions) == 0 || len(l.Versions[len(l.Versions)-1].Exercises) > 0 {
 			continue
 		}
-		f := attention.Finding{Kind: attention.Withdrawn, Assignment: a.Name}
-		f.Why = "it is still open, but the class no longer offers your lab " + slug
-		f.Choices = []class.Choice{attention.Choice("when FOLDER has the lab again", "assign", "--labs", "FOLDER")}
+		f := attention.Finding{Kind: attention.Withdrawn, Assignment: a.Name,
+			Why:     "it is still open, but the class no longer offers your lab " + slug,
+			Choices: []class.Choice{attention.Choice("when FOLDER has the lab again", "assign", "--labs", "FOLDER")}}
 		if a.Due.IsZero() || a.Due.After(now) { // otherwise only extensions are left
 			since := l.Versions[len(l.Versions)-1].Since.Format(time.RFC3339Nano)
 			f.Choices = append(f.Choices, attention.Choice("to end it", "assign", "--name", a.Name, "--due", since))

@@ -8,7 +8,6 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/learn/grader"
 	"github.com/ddsctl/ddsctl/internal/learn/labenv"
-	"github.com/ddsctl/ddsctl/internal/learn/lessonrun/perform"
 	"github.com/ddsctl/ddsctl/internal/learn/recording"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	answers "github.com/ddsctl/ddsctl/labs/code/answer"
@@ -88,7 +87,7 @@ func (s *Session) bookmark() lesson.Bookmark {
 // withPlayer calls play with a player for the lesson, and then ends what its last step has left running.
 func (s *Session) withPlayer(ctx context.Context, play func(lesson.Player) error) error {
 	performing := sessionStage{nextImages: s.nextImages, early: &s.early, cards: &s.cards,
-		Stage: perform.Stage{Env: s.labDriver.env, Project: s.labDriver.project, Performer: s.labDriver}}
+		Env: s.labDriver.env, Project: s.labDriver.project, Performer: s.labDriver}
 	if s.ws.Page != nil {
 		performing.capture = s.shell.Capture
 		s.ws.Page.Place(s.place)

@@ -13,15 +13,15 @@ import (
 
 // judgedComment returns the report on two equal sides with an invariant.
 func judgedComment(goal rounds.Goal) report {
-	c := change{Ref: ".", Before: "main", Faults: []string{"restart db"}}
-	c.Plan = rounds.Plan{
-		Should: goal, Invariants: []format.Invariant{{Name: "no order is lost"}},
-		Experiment: format.Experiment{
-			Label: "restart db", Figure: "failed requests", Value: "failed",
-			Steps:   []format.Step{{Inject: []string{"restart", "db"}}},
-			Designs: []format.Candidate{{Label: "main"}, {Label: workingTree}},
-		},
-	}
+	c := change{Ref: ".", Before: "main", Faults: []string{"restart db"},
+		Plan: rounds.Plan{
+			Should: goal, Invariants: []format.Invariant{{Name: "no order is lost"}},
+			Experiment: format.Experiment{
+				Label: "restart db", Figure: "failed requests", Value: "failed",
+				Steps:   []format.Step{{Inject: []string{"restart", "db"}}},
+				Designs: []format.Candidate{{Label: "main"}, {Label: workingTree}},
+			},
+		}}
 
 	control, own, healthy := rounds.Side{Label: "main"}, rounds.Side{Label: workingTree}, round(0, 0.002)
 	for range rounds.Min {
