@@ -62,7 +62,7 @@ experiments:
     settle: 100ms
     window: 3s
     # A stale owner writes once or twice before it notices, so count the owners and not their writes.
-    figure: stale owners that wrote, of 1
+    figure: stale owners that wrote, out of 1
     command:
       node: vault
       run: [sh, -c, "/ddsctl node fetch http://127.0.0.1:8080/owners.txt | awk '/^contender/ && $(NF-1) > 0 { n++ } END { print n + 0 }'"]

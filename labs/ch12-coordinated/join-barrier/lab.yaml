@@ -228,10 +228,10 @@ lesson:
     view: parts
   - show: Give up
     quantity: abandoned reports and wasted work
-    conclusion_if: [abandoned reports > 0, "finished parts, thrown away > 0"]
+    conclusion_if: [abandoned reports > 0, "thrown away, including late parts > 0"]
     readings:
       - {label: abandoned reports, value: "stat:join_recently_failed", unit: reports}
-      - {label: "finished parts, thrown away", value: "stat:join_discarded_parts", unit: parts}
+      - {label: "thrown away, including late parts", value: "stat:join_discarded_parts", unit: parts}
     view: waste
     claims:
       - {text: the report has failed, prints: '(?m)^state +failed$'}
@@ -450,7 +450,7 @@ exercises:
 
       1. **Retry** a failed part, so that it gets up to three attempts in all. Let between 0.5 s and 2 s pass after each failure. Do not sleep, because
          all reports share this function.
-      2. **Give up** on a part after its third failure, or at once if the failure is permanent. Then do what the page does now: abandon the
+      2. **Give up** on a part after its third failure, or at once if the failure is permanent. Then do what `release.py` does now: abandon the
          report immediately, unless the policy is `release`.
       3. **Keep the timeout.** It must work as before, even while a part is being retried.
     edit:
