@@ -79,3 +79,16 @@ func TestTheCataloguesFaultsRatesAndReplicasAreSwitches(t *testing.T) {
 		}
 	}
 }
+
+func TestTheTopLineReportsASwitchBeforeTheNextSnapshot(t *testing.T) {
+	w := newWorld(t)
+	defer w.close()
+	w.pass(3 * time.Second)
+	w.now = w.now.Add(100 * time.Millisecond)
+	require.NotContains(t, w.m.plain(), "The design changed")
+
+	press(w.m, "i down down down down down enter")
+
+	require.Contains(t, w.m.plain(), "[eject]")
+	require.Contains(t, w.m.plain(), "The design changed 0s ago")
+}

@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/helper"
+	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/scenarios/live"
 	"github.com/ddsctl/ddsctl/scenarios/traffic"
@@ -103,6 +104,21 @@ func successors(nodes []string, before, now []engine.Container) (names []string)
 type trafficBefore struct {
 	clientID  string
 	workloads []client.Status
+}
+
+// saveTraffic reads the traffic that is to be carried over, if a plan replaces the client. Most plans do not, and a
+// connection to the client starts a process.
+func (c *change) saveTraffic(ctx context.Context, p plan.Plan) {
+	replacesClient := slices.ContainsFunc(p.Steps, func(s plan.Step) bool {
+		return s.Service == helper.ClientService && s.Kind != plan.WaitReady
+	})
+	if !c.carry || !replacesClient || c.traffic != nil {
+		return
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, journalTimeout)
+	defer cancel()
+	c.traffic = c.ws.readTraffic(ctx, c.lab)
 }
 
 // readTraffic returns nil if the lab has no traffic client that answers.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/ddsctl/ddsctl/labs/code/labs"
@@ -49,12 +48,6 @@ func (ws *Workspace) beginChange(ctx context.Context, l Lab, files *labs.Lab, ca
 	if l.Condition == Stopped {
 		c.sayResuming()
 		c.startWire(ctx)
-	}
-
-	var reading sync.WaitGroup
-	defer reading.Wait()
-	if c.carry {
-		reading.Go(func() { c.traffic = ws.readTraffic(ctx, l) })
 	}
 
 	if l.Exists() && ws.mayHaveFaults(ctx, l) {

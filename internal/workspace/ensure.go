@@ -22,6 +22,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
+	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"
 	"github.com/ddsctl/ddsctl/runtime/userdata"
 	"github.com/ddsctl/ddsctl/scenarios/copies"
@@ -209,8 +210,10 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 	}
 
 	defer func() { ws.Warn(e.Result.Warnings...) }()
+	var beforeSteps func(context.Context, plan.Plan)
 	if !r.DryRun {
 		change := ws.beginChange(ctx, e.Lab, e.Files, r.KeepFaults)
+		beforeSteps = change.saveTraffic
 		change.afresh = e.Lab.lostWire() && r.Scale == nil && !r.KeepFaults
 		defer func() {
 			change.finish(ctx, err)
@@ -240,7 +243,7 @@ func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) 
 	}
 	options := launch.UpOptions{Scale: r.Scale, Helpers: helpers,
 		ForceRecreate: r.ForceRecreate, NoWait: r.NoWait, DryRun: r.DryRun, KeepNodes: e.Kept,
-		FillVolume: copier.FillVolume(showCopying(progress))}
+		FillVolume: copier.FillVolume(showCopying(progress)), BeforeSteps: beforeSteps}
 	e.Result, err = ws.Launcher().Up(ctx, spec, options, steps)
 	if err == nil && e.Kept && !r.DryRun && e.Before.Condition == Stopped {
 		err = e.resumeOrphans(ctx, steps)

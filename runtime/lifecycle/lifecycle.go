@@ -125,6 +125,8 @@ type UpOptions struct {
 	KeepNodes bool
 	// FillVolume, if set, gets each new volume before a container uses it.
 	FillVolume func(context.Context, engine.Volume) error
+	// BeforeSteps, if set, sees each plan before its first step runs.
+	BeforeSteps func(context.Context, plan.Plan)
 
 	keepConfiguration bool // existing nodes are not recreated because their configuration differs
 }
@@ -170,6 +172,9 @@ func (l *Lifecycle) Up(ctx context.Context, spec Spec, options UpOptions, progre
 		if options.DryRun {
 			result.Outcomes = slices.Concat(p.Outcomes, deletedWithContainers(p))
 			return result, nil
+		}
+		if options.BeforeSteps != nil {
+			options.BeforeSteps(ctx, p)
 		}
 		run := newRun(l, p, report)
 		run.secrets = spec.Secrets()

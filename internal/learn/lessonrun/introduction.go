@@ -44,8 +44,10 @@ func introduction(rows string, e format.Experiment) string {
 		text += "."
 	}
 
+	figure := experiment.Name(e.Figure)
 	if e.Price == nil {
-		return fmt.Sprintf("%s The table shows *%s*.\n", text, e.Figure)
+		return fmt.Sprintf("%s The table shows *%s*.\n", text, figure)
 	}
-	return fmt.Sprintf("%s The table shows *%s*, and the price is *%s*.\n", text, e.Figure, e.Price.Figure)
+	price := experiment.Name(e.Price.Figure)
+	return fmt.Sprintf("%s The table shows *%s*, and the price is *%s*.\n", text, figure, price)
 }

@@ -194,9 +194,13 @@ func (d *Design) Shown() trylist.Setup {
 
 // Switched returns when the design on display has replaced another one, or the zero time.
 func (d *Design) Switched() (at time.Time) {
+	shown := d.feed.Snapshot.Time
 	for _, past := range d.earlier {
-		if !past.until.After(d.feed.Snapshot.Time) {
+		switch {
+		case !past.until.After(shown):
 			at = past.until
+		case !d.feed.Paused() && !d.filmed: // the new design is on display before its first Snapshot
+			at = shown
 		}
 	}
 	return at
