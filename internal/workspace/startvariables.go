@@ -204,10 +204,10 @@ func describeContainers(lab *labs.Lab) (string, bool) {
 	var text strings.Builder
 	text.WriteString(desired.Lab)
 	for _, s := range desired.Services {
-		text.WriteString(fmt.Sprintln(s.Name, s.Scale, s.Hash))
+		fmt.Fprintln(&text, s.Name, s.Scale, s.Hash)
 	}
 	for _, v := range desired.Volumes {
-		text.WriteString(fmt.Sprintln(v.Name, v.Hash))
+		fmt.Fprintln(&text, v.Name, v.Hash)
 	}
 
 	return text.String(), true
