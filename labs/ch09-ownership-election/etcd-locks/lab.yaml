@@ -168,6 +168,7 @@ lesson:
     moment:
       after: ["stat:contender_holds{node=contender-1} == 1"]
       when: ["stat:contender_holds{node=contender-1} == 0", "stat:contender_holds == 1"]
+      window: 1s
       mark: contender-1
       text: contender-1 has given up the lock, and exactly one other contender holds it now.
   - exercise: holder-dies
