@@ -57,8 +57,8 @@ func TestTheReadmeQuotesOneRowOfThePageAndNamesALoss(t *testing.T) {
 	start := cellsOfRow(t, "start the lab sharded-redis")
 	require.Contains(t, readme, fmt.Sprintf("a lab starts in %s (%s)", start[1], start[2]))
 
-	status := cellsOfRow(t, "show the status of sharded-redis, at once")
-	require.Contains(t, readme, status[len(status)-1]+" shows a lab's status sooner")
+	delay := cellsOfRow(t, "inject a link delay")
+	require.Contains(t, readme, delay[len(delay)-1]+" injects a delay much sooner")
 }
 
 func TestThePageHasThePublishedResults(t *testing.T) {
