@@ -9,6 +9,8 @@ cut-off:
     up, the old owner kept working. The gap between its last use and the new owner's first must never become negative. So it has to be
     larger than anything that can go wrong, such as clock drift or a slow request.
 
+    The lab can measure any value in that range, because it depends on when etcd next looks for expired leases.
+
     A dead owner, in contrast, stops at once, and then the vault is unused for almost the whole TTL.
 
 etcd-away:
