@@ -4,6 +4,7 @@ package watch
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/console"
@@ -23,17 +24,34 @@ const (
 type firstWindow struct {
 	first, previous time.Time // of the Snapshots so far
 	start           time.Time // of the interval in which all sources were read; zero before that
+	// reported is the last Snapshot after the window whose links have requests since the Snapshot before it. A prompt
+	// one, such as that with the engine's first CPU figures, usually falls between two reports of the wire.
+	reported *telemetry.Snapshot
 }
 
-// over takes the next Snapshot, and reports whether it is the one to show.
-func (w *firstWindow) over(s telemetry.Snapshot) bool {
+// over takes the next Snapshot, and returns the one to show, if there is one by now.
+func (w *firstWindow) over(s telemetry.Snapshot) (shown telemetry.Snapshot, ok bool) {
 	w.first = cmp.Or(w.first, s.Time)
 	if responded(s) {
 		w.start = cmp.Or(w.start, w.previous, s.Time) // a rate is known after its first interval
 	}
 	w.previous = s.Time
 	whole := !w.start.IsZero() && s.Time.Sub(w.start) >= s.Window-tickJitter
-	return whole && known(s) || s.Time.Sub(w.first) >= onceAtMost
+	if whole && hasReport(s) {
+		w.reported = &s
+	}
+	if w.reported != nil && known(s) {
+		s.Links = w.reported.Links
+		return s, true
+	}
+	return s, s.Time.Sub(w.first) >= onceAtMost
+}
+
+// hasReport reports whether the wire has reported on requests since the previous Snapshot, or reads none.
+func hasReport(s telemetry.Snapshot) bool {
+	isRead := func(l telemetry.Link) bool { return l.Requests != nil }
+	isReported := func(l telemetry.Link) bool { return isRead(l) && l.Requests.Latest.Period > 0 }
+	return !slices.ContainsFunc(s.Links, isRead) || slices.ContainsFunc(s.Links, isReported)
 }
 
 // known reports whether the snapshot has the statistics that every running node provides.
@@ -72,8 +90,11 @@ func Follow(ctx context.Context, con *console.Console, lab *live.Lab, once bool,
 		if err != nil {
 			return err
 		}
-		if once && !window.over(s) {
-			continue
+		if once {
+			var over bool
+			if s, over = window.over(s); !over {
+				continue
+			}
 		}
 		measured()
 		if err := show(s); err != nil {

@@ -31,10 +31,35 @@ func TestASingleSnapshotComesAsSoonAsItsRatesCoverAWindow(t *testing.T) {
 			if at >= c.requests {
 				s.Sources[2].State = "ok"
 			}
-			if w.over(s) {
+			if _, over := w.over(s); over {
 				break
 			}
 		}
 		require.Equal(t, c.shown, at, name)
+	}
+}
+
+func TestASingleSnapshotHasTheLatestRequestsEvenIfTheCPUFiguresComeBetweenTwoReports(t *testing.T) {
+	at := func(ms int, sent uint64, cpu *float64) telemetry.Snapshot {
+		latest := telemetry.Counts{Sent: sent, Period: time.Duration(sent) * time.Millisecond}
+		return telemetry.Snapshot{Time: time.UnixMilli(int64(1000 + ms)), Window: 2 * time.Second,
+			Nodes:   []telemetry.Node{{Phase: engine.PhaseRunning, CPU: cpu}},
+			Links:   []telemetry.Link{{Requests: &telemetry.Requests{Latest: latest}}},
+			Sources: []telemetry.Source{{Name: "wire", State: "ok"}, {Name: "traffic", State: "ok"}}}
+	}
+
+	for name, c := range map[string][]telemetry.Snapshot{
+		"after a report":  {at(0, 0, nil), at(2000, 500, nil), at(2200, 0, new(0.1))},
+		"before a report": {at(0, 0, nil), at(1950, 0, new(0.1)), at(2000, 500, new(0.1))},
+	} {
+		var w firstWindow
+		for i, s := range c {
+			shown, over := w.over(s)
+			require.Equal(t, i == len(c)-1, over, name)
+			if over {
+				require.EqualValues(t, 500, shown.Links[0].Requests.Latest.Sent, name)
+				require.NotNil(t, shown.Nodes[0].CPU, name)
+			}
+		}
 	}
 }
