@@ -85,11 +85,16 @@ async function waitForQuestion(page) {
 // resultCard matches a player that shows a card: it begins with a title, and not with the dashboard's header.
 const resultCard = new RegExp(`^(?![^]*${replayState})[^]*▶`);
 
-// assertShowsACard checks that a player ends with the sentence of one of a lab's cards, as its golden frames have it.
-async function assertShowsACard(frame, lab) {
+// cardOf matches the sentence of one of a lab's cards, as its golden frames have it. The sign before that sentence is
+// not enough, because the topology's arrows end with it too.
+function cardOf(lab) {
   const sentences = fs.readFileSync(`testdata/recordings/${lab}.txt`, "utf8").match(/^▶ [^\n]*/gm);
-  const text = await frame.innerText();
-  assert.ok(sentences.some((sentence) => withoutSpace(text).includes(withoutSpace(sentence))), text);
+  const withAnySpace = (sentence) => [...withoutSpace(sentence)].map(RegExp.escape).join("\\s*");
+  return new RegExp(sentences.map(withAnySpace).join("|"));
+}
+
+async function assertShowsACard(frame, lab) {
+  assert.match(await frame.innerText(), cardOf(lab));
 }
 
 // answer submits a right or a wrong answer to a question.
@@ -151,7 +156,7 @@ for (const [device, size] of Object.entries(devices)) {
       await picture("question");
       const rows = (await frame.innerText()).split("\n").filter((row) => /\w/.test(row));
       assert.ok(rows.length >= 3, `the picture of the question is empty: ${rows}`);
-      assert.doesNotMatch(rows.join("\n"), /^▶/m, "the picture of the question has the result");
+      assert.doesNotMatch(rows.join("\n"), cardOf(lab), "the picture of the question has the result");
       assert.ok(await page.locator(".run-result").isHidden());
       await assertInView(page, frame);
       await assertInView(page, question);
@@ -179,7 +184,7 @@ for (const [device, size] of Object.entries(devices)) {
       if (await fix.count() === 1) {
         await fix.click();
         const cured = page.locator(".cure .ap-term");
-        await cured.filter({ hasText: resultCard }).waitFor();
+        await cured.filter({ hasText: cardOf(lab) }).waitFor();
         await picture("cure");
         await assertShowsACard(cured, lab);
         await assertInView(page, cured);
