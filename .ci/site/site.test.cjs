@@ -75,7 +75,7 @@ async function assertInView(page, part) {
 }
 
 // replayState is the part of the dashboard's header that stays at every width.
-const replayState = "▸ replay";
+const replayState = "▸";
 
 // waitForQuestion waits until the player of a lab's page shows the picture for its question.
 async function waitForQuestion(page) {
