@@ -82,9 +82,6 @@ async function waitForQuestion(page) {
   await page.locator(".run .ap-term", { hasText: replayState }).waitFor();
 }
 
-// resultCard matches a player that shows a card: it begins with a title, and not with the dashboard's header.
-const resultCard = new RegExp(`^(?![^]*${replayState})[^]*▶`);
-
 // cardOf matches the sentence of one of a lab's cards, as its golden frames have it. The sign before that sentence is
 // not enough, because the topology's arrows end with it too.
 function cardOf(lab) {
@@ -156,7 +153,7 @@ for (const [device, size] of Object.entries(devices)) {
       await picture("question");
       const rows = (await frame.innerText()).split("\n").filter((row) => /\w/.test(row));
       assert.ok(rows.length >= 3, `the picture of the question is empty: ${rows}`);
-      assert.doesNotMatch(rows.join("\n"), cardOf(lab), "the picture of the question has the result");
+      assert.doesNotMatch(await frame.innerText(), cardOf(lab), "the picture of the question has the result");
       assert.ok(await page.locator(".run-result").isHidden());
       await assertInView(page, frame);
       await assertInView(page, question);
@@ -269,7 +266,7 @@ for (const [device, [width, height]] of Object.entries(devices)) {
         await skipToResult(step);
       }
       await verdict.filter({ hasText: right ? "✓ Right." : "✗" }).waitFor();
-      await frame.filter({ hasText: resultCard }).waitFor();
+      await frame.filter({ hasText: cardOf(lab) }).waitFor();
       await picture(`${i + 1}-verdict`);
       await assertShowsACard(frame, lab);
       assert.equal((await question.innerText()).trim(), asked);
