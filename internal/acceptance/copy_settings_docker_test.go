@@ -32,16 +32,21 @@ func newAddressedProject(t *testing.T, name string) *ownProject {
 
 func TestACopyHasItsFixedAddressesAndContainerNamesBesideItsOriginal(t *testing.T) {
 	p := newAddressedProject(t, "addressed")
-	p.run("lab", "up", p.folder)
-	p.stopContainers() // its network keeps the subnet
+	replaceIn(t, filepath.Join(p.folder, "app", "db.conf"), "10.213.47.10", "db") // files never get new addresses
+	p.takeSubnet()
 
 	_, words := p.run("scenario", "run", filepath.Join(p.folder, "calm.yaml"))
 	require.Regexp(t, `the copy uses the subnet 10\.\d+\.\d+\.0/24 in place of 10\.213\.47\.0/24`, words)
 
 	(&valuedProject{ownProject: p}).commitFiles()
 	replaceIn(t, filepath.Join(p.folder, "compose.yaml"), "REVISION: old", "REVISION: new")
+	require.NotContains(t, p.startExperiment(), "take turns")
+}
 
-	// An experiment only begins to measure after both sides have started, and have answered their users.
+// startExperiment runs an experiment until it measures the working tree, and returns its progress. It only begins to
+// measure after both sides have started, and have answered their users.
+func (p *ownProject) startExperiment() string {
+	t := p.t
 	cmd := p.command(t.Context(), "experiment", p.folder, "--before=HEAD", "--fault=pause db",
 		"--target=http://web:8080/")
 	progress, err := cmd.StderrPipe()
@@ -57,6 +62,7 @@ func TestACopyHasItsFixedAddressesAndContainerNamesBesideItsOriginal(t *testing.
 	_, _ = io.Copy(io.Discard, progress)
 	_ = cmd.Wait()
 	require.True(t, measured, said.String())
+	return said.String()
 }
 
 func TestACopyOnlyRestartsWhileACommandUsesIt(t *testing.T) {

@@ -45,16 +45,17 @@ func (ws *Workspace) InSandbox(ctx context.Context, use func(*Workspace) error) 
 }
 
 // Refused returns the connections to the outside that a private copy has been refused, even if ctx has ended. If they
-// cannot be read, it prints a warning.
-func (ws *Workspace) Refused(ctx context.Context, name string) egress.Refusals {
+// cannot be read, it prints a warning. Only a copy on another subnet gets an error, because its verdict needs them.
+func (ws *Workspace) Refused(ctx context.Context, name string) (egress.Refusals, error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
 	defer cancel()
 
 	refused, err := ws.Launcher().Refused(ctx, name)
-	if err != nil {
+	if err != nil && len(ws.Sandbox.Moved()) == 0 {
 		ws.Warn(err.Error())
+		return nil, nil
 	}
-	return refused
+	return refused, err
 }
 
 // within returns a workspace that only sees the copies of a sandbox.

@@ -56,10 +56,10 @@ func TestRefusalsAreSummedAndExplainAnError(t *testing.T) {
 	sum := egress.Sum(egress.Refusals{mail, ping}, egress.Refusals{mail})
 	failure := errors.New("web has exited")
 
-	require.ErrorIs(t, sum.Explain(failure), failure)
-	require.ErrorContains(t, sum.Explain(failure),
+	require.ErrorIs(t, sum.Check(failure), failure)
+	require.ErrorContains(t, sum.Check(failure),
 		"\n  db -> 2001:db8::1 (icmp), once\n  web -> mail.example.org:25 (tcp), 4 times\n")
 	require.Equal(t, egress.Refusals{mail}, sum.Since(egress.Refusals{mail, ping}))
-	require.NoError(t, sum.Explain(nil))
-	require.Equal(t, failure, egress.Sum().Explain(failure))
+	require.NoError(t, sum.Check(nil))
+	require.Equal(t, failure, egress.Sum().Check(failure))
 }

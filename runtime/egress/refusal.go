@@ -19,6 +19,9 @@ type Refusal struct {
 	Port     uint16 `json:"port,omitempty"` // 0 if the protocol has none
 	Protocol string `json:"protocol"`       // tcp, udp, icmp, or the number of another
 	Count    uint64 `json:"count"`          // of connections for TCP, and otherwise of packets
+
+	// OldSubnet is the subnet of the destination if the copy has left that subnet, or else "".
+	OldSubnet string `json:"-"`
 }
 
 // String returns a line such as "web -> mail.example.org:587 (tcp), 12 times".
@@ -89,12 +92,4 @@ func (all Refusals) String() string {
 		lines = append(lines, "  "+r.String())
 	}
 	return strings.Join(append(lines, advice), "\n")
-}
-
-// Explain adds the refusals to an error that they may have caused. It returns nil if err is nil.
-func (all Refusals) Explain(err error) error {
-	if err == nil || len(all) == 0 {
-		return err
-	}
-	return fmt.Errorf("%w\n%s", err, all)
 }

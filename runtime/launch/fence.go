@@ -13,12 +13,14 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/runtime/diagnosis"
 	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/lifecycle"
 	"github.com/ddsctl/ddsctl/runtime/lock"
 	"github.com/ddsctl/ddsctl/runtime/plan"
+	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 )
 
@@ -162,7 +164,20 @@ func (l *Launcher) afterClosedStart(ctx context.Context, spec plan.Spec, failure
 	}
 
 	refused, _ := l.Refused(ctx, name) // the failure matters more
-	return refused.Explain(failure)
+	failure = refused.Check(failure)
+	if old := oldSubnets(state); old != nil && IsOwnFailure(failure) {
+		return egress.Unhealthy(old, failure)
+	}
+	return failure
+}
+
+// IsOwnFailure reports whether a start has failed through a program of the project, and not through the engine or the
+// move to another subnet.
+func IsOwnFailure(err error) bool {
+	_, hasExited := errors.AsType[*ready.ExitError](err)
+	_, isLate := errors.AsType[*ready.TimeoutError](err)
+	isExcused := errors.Is(err, diagnosis.FullDisk) || errors.Is(err, egress.ErrMoved)
+	return (hasExited || isLate || errors.Is(err, ready.ErrHopeless)) && !isExcused
 }
 
 // downWithFence removes a project, and then its fence, which has to stay until the last node has gone.

@@ -153,3 +153,26 @@ func TestAnEngineWithoutTemporaryContainersCannotCloseACopy(t *testing.T) {
 	require.ErrorContains(t, err, "needs a container engine")
 	require.Empty(t, services(t, e))
 }
+
+func TestOnlyACallToTheOldSubnetOfACopyRulesOutAVerdict(t *testing.T) {
+	f, l := fencingWorld(t)
+	s := closed(t, spec())
+	s.Project.Networks = types.Networks{
+		"default": {Name: "lab_default", Labels: types.Labels{egress.LabelOldSubnets: "10.1.0.0/24 192.0.2.0/24"}},
+	}
+	_, err := l.Up(t.Context(), s, launch.UpOptions{}, launch.Show{})
+	require.NoError(t, err)
+
+	check := func(to string) error {
+		f.refused = []wire.Refused{{To: netip.MustParseAddr(to), TTL: uint8(f.ttls["web"]), Protocol: "icmp", Count: 1}}
+		refused, err := l.Refused(t.Context(), "lab")
+		require.NoError(t, err)
+		return refused.Check(nil)
+	}
+	require.NoError(t, check("198.51.100.1"))
+
+	err = check("192.0.2.1")
+	require.ErrorIs(t, err, egress.ErrMoved)
+	require.Regexp(t, `subnet 192\.0\.2\.0/24, .*: web -> 192\.0\.2\.1 \(icmp\), once$`, err.Error())
+	require.Contains(t, hint.Of(err), "free that subnet")
+}

@@ -37,6 +37,11 @@ func (l *Launcher) Refused(ctx context.Context, project string) (egress.Refusals
 		refusal := egress.Refusal{
 			From: r.From.String(), Host: r.To.String(), Port: r.Port, Protocol: r.Protocol, Count: r.Count,
 		}
+		for _, old := range oldSubnets(state) {
+			if subnet, err := netip.ParsePrefix(old); err == nil && subnet.Contains(r.To) {
+				refusal.OldSubnet = old
+			}
+		}
 		if senders := sendersOf(r, helper.Nodes(state)); len(senders) > 0 {
 			id := senders[0].ID
 			if names[id] == nil {
@@ -50,6 +55,14 @@ func (l *Launcher) Refused(ctx context.Context, project string) (egress.Refusals
 		all = append(all, refusal)
 	}
 	return egress.Sum(all), nil
+}
+
+// oldSubnets returns the subnets that a copy has left.
+func oldSubnets(state engine.State) (subnets []string) {
+	for _, n := range state.Networks {
+		subnets = append(subnets, strings.Fields(n.Labels[egress.LabelOldSubnets])...)
+	}
+	return subnets
 }
 
 // ttlOf returns the TTL with which a service of a closed project sends IPv4 packets. An address does not identify the

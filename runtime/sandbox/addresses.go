@@ -3,13 +3,14 @@ package sandbox
 import (
 	"maps"
 	"net/netip"
+	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/compose-spec/compose-go/v2/types"
 
 	"github.com/ddsctl/ddsctl/lib/lazyre"
+	"github.com/ddsctl/ddsctl/runtime/egress"
 )
 
 // Moved has the subnets of a sandbox's copies that differ from those of their originals, by the latter.
@@ -26,11 +27,17 @@ func (s Sandbox) Moved() Moved {
 // follow.
 var addressPattern = lazyre.New(`(?:\d+(?:\.\d+){3,}|\b[[:xdigit:]]{4}(?::[[:xdigit:]]*){2,})(?:/\d{1,3}\b)?`)
 
-// In returns a text with the copy's addresses in place of the original ones. It returns binary data unchanged.
-func (m Moved) In(text string) string {
-	if len(m) == 0 || !utf8.ValidString(text) || strings.ContainsRune(text, 0) {
-		return text
+// Old returns the sorted subnets that the copies have left.
+func (m Moved) Old() (subnets []string) {
+	for original := range m {
+		subnets = append(subnets, original.String())
 	}
+	slices.Sort(subnets)
+	return subnets
+}
+
+// In returns a setting with the copy's addresses in place of the original ones.
+func (m Moved) In(text string) string {
 	return addressPattern.ReplaceAllStringFunc(text, m.address)
 }
 
@@ -54,7 +61,7 @@ func (m Moved) address(text string) string {
 
 // Each returns a copy of a list of texts with the copy's addresses.
 func (m Moved) Each(texts []string) (moved []string) {
-	if len(texts) == 0 { // an empty command differs from a missing one
+	if len(m) == 0 || len(texts) == 0 { // an empty command differs from a missing one
 		return texts
 	}
 	for _, text := range texts {
@@ -63,14 +70,20 @@ func (m Moved) Each(texts []string) (moved []string) {
 	return moved
 }
 
-// applyTo changes the addresses in a project's settings.
+// applyTo changes the addresses in a project's settings, and marks the networks that move.
 func (m Moved) applyTo(project *types.Project) {
 	if len(m) == 0 {
 		return
 	}
 
-	for _, network := range project.Networks {
+	for key, network := range project.Networks {
 		for _, pool := range network.Ipam.Config {
+			if subnet, _ := netip.ParsePrefix(pool.Subnet); m[subnet.Masked()].IsValid() {
+				old := strings.TrimSpace(network.Labels[egress.LabelOldSubnets] + " " + subnet.Masked().String())
+				network.Labels = network.Labels.Add(egress.LabelOldSubnets, old)
+				project.Networks[key] = network
+			}
+
 			pool.Subnet, pool.Gateway, pool.IPRange = m.In(pool.Subnet), m.In(pool.Gateway), m.In(pool.IPRange)
 			for name, address := range pool.AuxiliaryAddresses {
 				pool.AuxiliaryAddresses[name] = m.In(address)

@@ -28,8 +28,7 @@ const (
 // machineFolders hold the state of the running system, which a copy of their files cannot replace.
 var machineFolders = []string{"/dev", "/proc", "/sys", "/run", "/var/run", "/var/lib/docker"}
 
-// ownMounts points each bind mount through which a user's files could change at a place in the sandbox. It does the
-// same with those whose files need other addresses.
+// ownMounts points each bind mount through which a user's files could change at a place in the sandbox.
 func (s Sandbox) ownMounts(project *types.Project) (notes []string) {
 	var written []string
 	for _, m := range binds(project) {
@@ -43,7 +42,6 @@ func (s Sandbox) ownMounts(project *types.Project) (notes []string) {
 		}
 	}
 
-	moved := s.Moved()
 	for _, m := range binds(project) {
 		source := resolved(m.Source)
 		if !s.canCopy(source) || contains(string(s), source) {
@@ -53,7 +51,7 @@ func (s Sandbox) ownMounts(project *types.Project) (notes []string) {
 		overlaps := func(other string) bool { return contains(source, other) || contains(other, source) }
 		_, err := os.Lstat(source)
 		isCreated := errors.Is(err, fs.ErrNotExist) // by the engine
-		if isCreated || slices.ContainsFunc(written, overlaps) || len(moved.filesWithAddresses(source, false)) > 0 {
+		if isCreated || slices.ContainsFunc(written, overlaps) {
 			m.Source, m.Extensions = s.mirror(source), types.Extensions{originalExtension: source}
 		}
 	}

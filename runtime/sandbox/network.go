@@ -47,7 +47,8 @@ func (s Sandbox) hostsIn(file string, fallback []string) ([]string, error) {
 	return strings.Fields(string(text)), nil
 }
 
-// Close marks a copy as closed to the outside, except for the hosts that its files declare and those of Allow.
+// Close marks a copy as closed to the outside, except for the hosts that its files declare and those of Allow. It
+// refuses a copy that could then reach a subnet that it has left.
 func (s Sandbox) Close(project *types.Project, declared []string) error {
 	declared, err := s.hostsIn(declaredFile, declared)
 	if err != nil {
@@ -61,8 +62,16 @@ func (s Sandbox) Close(project *types.Project, declared []string) error {
 		return err
 	}
 
-	if _, closed := egress.Allowed(project); closed {
+	hosts, closed := egress.Allowed(project)
+	if closed {
 		keepLogsLocal(project)
+	}
+
+	for old := range s.Moved() {
+		if !closed || slices.ContainsFunc(hosts, func(h egress.Host) bool { return h.Subnet.Overlaps(old) }) {
+			cause := errors.New("its allowed hosts include that subnet, so ddsctl could not see whether it calls it")
+			return egress.Moved([]string{old.String()}, cause)
+		}
 	}
 	return nil
 }
@@ -89,9 +98,6 @@ func (s Sandbox) ownNetworks(project *types.Project) (notes []string) {
 
 		network.Name, network.External = project.Name+"_"+key, false
 		delete(network.DriverOpts, "com.docker.network.bridge.name")
-		if !hasFixedAddresses(project, key) && (network.EnableIPv6 == nil || !*network.EnableIPv6) {
-			network.Ipam.Config = nil // two networks cannot have the same subnet
-		}
 		project.Networks[key] = network
 	}
 	return notes
@@ -111,13 +117,4 @@ func leaveDefaultBridge(project *types.Project) {
 		}
 		project.Networks[bridgeKey] = types.NetworkConfig{}
 	}
-}
-
-func hasFixedAddresses(project *types.Project, network string) bool {
-	for _, service := range project.Services {
-		if n := service.Networks[network]; n != nil && n.Ipv4Address+n.Ipv6Address != "" {
-			return true
-		}
-	}
-	return false
 }

@@ -1,13 +1,12 @@
 package sandbox
 
-// Two networks of an engine cannot have the same subnet. A copy with fixed addresses keeps its subnet if that is free.
-// Otherwise it moves to another one, in which each address keeps its host part.
+// Two networks of an engine cannot have the same subnet. A copy keeps its subnet if that is free. Otherwise it moves to
+// another one, in which each address keeps its host part. Only its settings get the new addresses, and never its files.
 
 import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
 	"math/rand/v2"
 	"net"
@@ -27,8 +26,6 @@ const (
 	takenFile = "taken-subnets"
 	// subnetsFile has a line for each subnet of an original: that subnet, and the one of the copy.
 	subnetsFile = "subnets"
-	// moveFile exists if MoveSubnets was called.
-	moveFile = "move-subnets"
 )
 
 // privateRanges are the ranges to which a subnet can move. It stays in its own one if possible, because applications
@@ -47,12 +44,12 @@ func (s Sandbox) AvoidSubnets(taken []netip.Prefix) error {
 	return os.WriteFile(s.Path(takenFile), []byte(text.String()), 0o600)
 }
 
-// MoveSubnets makes the copies move even if their subnets are free. Of two copies that are compared, only one could
-// keep them, and might then behave differently for that reason. Call it before the first one is opened.
-func (s Sandbox) MoveSubnets() error { return os.WriteFile(s.Path(moveFile), nil, 0o600) }
-
 // subnetsIn returns the subnets that a file of the sandbox lists. A missing file has none.
 func (s Sandbox) subnetsIn(file string) (subnets []netip.Prefix) {
+	if s == "" {
+		return nil
+	}
+
 	text, _ := os.ReadFile(s.Path(file))
 	for word := range strings.FieldsSeq(string(text)) {
 		if subnet, err := netip.ParsePrefix(word); err == nil {
@@ -73,61 +70,83 @@ func (s Sandbox) subnets() map[netip.Prefix]netip.Prefix {
 
 // ownSubnets chooses the subnets of a project's networks, and changes the addresses in its settings accordingly.
 func (s Sandbox) ownSubnets(ctx context.Context, project *types.Project) (notes []string, err error) {
+	if err := s.ChooseSubnets(ctx, project, ""); err != nil {
+		return nil, err
+	}
+
+	moved := s.Moved()
+	for original, own := range moved {
+		notes = append(notes, fmt.Sprintf("the copy uses the subnet %s in place of %s, which is in use; "+
+			"its Compose settings and workloads have the new addresses, but its files and images do not",
+			own, original))
+	}
+	moved.applyTo(project)
+	return notes, nil
+}
+
+// ChooseSubnets decides which subnets the copies of a project have, unless that is known already. The subnets of the
+// partner, which may be "", count as free, because its copies take turns with these.
+func (s Sandbox) ChooseSubnets(ctx context.Context, project *types.Project, partner Sandbox) error {
+	var declared []netip.Prefix
 	for _, network := range project.Networks {
 		for _, pool := range network.Ipam.Config {
-			original, err := netip.ParsePrefix(pool.Subnet)
-			if err != nil {
-				continue // the engine chooses a missing subnet, and reports an invalid one
-			}
-
-			own, err := s.subnet(ctx, original.Masked())
-			if err != nil {
-				return nil, fmt.Errorf("choose a subnet for the copy in place of %s: %w", original, err)
-			}
-			if own != original.Masked() {
-				notes = append(notes, fmt.Sprintf("the copy uses the subnet %s in place of %s; "+
-					"it has the new addresses in its settings and configuration files, but not in its images",
-					own, original))
+			// The engine chooses a missing subnet, and reports an invalid one.
+			if subnet, err := netip.ParsePrefix(pool.Subnet); err == nil {
+				declared = append(declared, subnet.Masked())
 			}
 		}
 	}
 
-	s.Moved().applyTo(project)
-	return notes, nil
+	for _, original := range declared {
+		if err := s.chooseSubnet(ctx, original, declared, partner); err != nil {
+			return fmt.Errorf("choose a subnet for the copy in place of %s: %w", original, err)
+		}
+	}
+	return nil
 }
 
-// subnet returns the subnet that the copies have in place of another one.
-func (s Sandbox) subnet(ctx context.Context, original netip.Prefix) (netip.Prefix, error) {
+// SharesSubnet reports whether the copies of two sandboxes cannot run at the same time.
+func (s Sandbox) SharesSubnet(other Sandbox) bool {
+	own := s.used()
+	return slices.ContainsFunc(other.used(), func(subnet netip.Prefix) bool { return overlaps(subnet, own) })
+}
+
+func (s Sandbox) used() []netip.Prefix { return slices.Collect(maps.Values(s.subnets())) }
+
+// chooseSubnet saves the subnet that the copies have in place of one of the declared ones.
+func (s Sandbox) chooseSubnet(
+	ctx context.Context, original netip.Prefix, declared []netip.Prefix, partner Sandbox,
+) error {
 	held, err := lock.Acquire(ctx, "", "subnets of copies", nil) // parallel tests must not choose the same one
 	if err != nil {
-		return original, err
+		return err
 	}
 	defer func() { _ = held.Release() }()
 
-	known := s.subnets()
-	if own, ok := known[original]; ok {
-		return own, nil
+	if _, isKnown := s.subnets()[original]; isKnown {
+		return nil
 	}
 
-	taken := slices.Concat(s.subnetsIn(takenFile), slices.Collect(maps.Values(known)))
+	taken := slices.Concat(s.subnetsIn(takenFile), s.used())
 	for _, other := range List() {
-		taken = slices.AppendSeq(taken, maps.Values(other.subnets()))
+		if other != partner {
+			taken = append(taken, other.used()...)
+		}
 	}
 
 	own := original
-	if _, err := os.Stat(s.Path(moveFile)); !errors.Is(err, fs.ErrNotExist) || overlaps(original, taken) {
-		avoid := slices.Concat(taken, localSubnets(), slices.Collect(maps.Keys(known)), []netip.Prefix{original})
-		if own, err = freeSubnet(original, avoid); err != nil {
-			return original, err
+	if overlaps(original, taken) {
+		if own, err = freeSubnet(original, slices.Concat(taken, partner.used(), declared, localSubnets())); err != nil {
+			return err
 		}
 	}
 
 	file, err := os.OpenFile(s.Path(subnetsFile), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 	if err != nil {
-		return original, err
+		return err
 	}
 	_, err = fmt.Fprintln(file, original, own)
-	return own, errors.Join(err, file.Close())
+	return errors.Join(err, file.Close())
 }
 
 func overlaps(subnet netip.Prefix, others []netip.Prefix) bool {

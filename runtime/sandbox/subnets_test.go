@@ -1,13 +1,15 @@
 package sandbox
 
 import (
+	"errors"
 	"net/netip"
 	"os"
-	"path/filepath"
 	"testing"
 
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/runtime/egress"
 )
 
 const fixedSubnet = "172.29.47.0/24"
@@ -42,30 +44,23 @@ func TestACopyKeepsItsFixedAddressesIfTheyAreFree(t *testing.T) {
 }
 
 func TestACopyMovesItsFixedAddressesWithAllReferencesToThem(t *testing.T) {
-	taken := netip.MustParsePrefix("172.24.0.0/13")
-	for name, prepare := range map[string]func(Sandbox) error{
-		"taken":    func(s Sandbox) error { return s.AvoidSubnets([]netip.Prefix{taken}) },
-		"compared": Sandbox.MoveSubnets,
-	} {
-		s := newSandbox(t)
-		require.NoError(t, prepare(s))
+	s, taken := newSandbox(t), netip.MustParsePrefix("172.24.0.0/13")
+	require.NoError(t, s.AvoidSubnets([]netip.Prefix{taken}))
 
-		subnet, db, web := withFixedAddress(t, s)
-		require.NotEqual(t, fixedSubnet, subnet.String(), name)
-		require.False(t, name == "taken" && subnet.Overlaps(taken), subnet)
-		require.Equal(t, 24, subnet.Bits())
+	subnet, db, web := withFixedAddress(t, s)
+	require.False(t, subnet.Overlaps(taken), subnet)
+	require.Equal(t, 24, subnet.Bits())
 
-		address := netip.MustParseAddr(db.Networks["default"].Ipv4Address)
-		require.True(t, subnet.Contains(address))
-		require.EqualValues(t, 10, address.As4()[3])
-		require.Equal(t, "postgres://"+address.String()+":5432/shop", *web.Environment["DB"])
-		require.Equal(t, []string{address.String()}, web.ExtraHosts["database"])
-		require.NotNil(t, web.Entrypoint, "an empty entrypoint replaces the image's")
-		require.Nil(t, web.Command)
+	address := netip.MustParseAddr(db.Networks["default"].Ipv4Address)
+	require.True(t, subnet.Contains(address))
+	require.EqualValues(t, 10, address.As4()[3])
+	require.Equal(t, "postgres://"+address.String()+":5432/shop", *web.Environment["DB"])
+	require.Equal(t, []string{address.String()}, web.ExtraHosts["database"])
+	require.NotNil(t, web.Entrypoint, "an empty entrypoint replaces the image's")
+	require.Nil(t, web.Command)
 
-		again, _, _ := withFixedAddress(t, s)
-		require.Equal(t, subnet, again, "every process must open the same copy")
-	}
+	again, _, _ := withFixedAddress(t, s)
+	require.Equal(t, subnet, again, "every process must open the same copy")
 }
 
 func TestOnlyAddressesOfAMovedSubnetChange(t *testing.T) {
@@ -81,7 +76,6 @@ func TestOnlyAddressesOfAMovedSubnetChange(t *testing.T) {
 		"db:5432:10.0.0.5":                       "db:5432:10.9.8.5",
 		"trust 10.0.0.0/8":                       "",
 		"110.0.0.5 10.0.1.5 1.10.0.0.5 12:30:45": "",
-		"\x0010.0.0.5":                           "",
 	} {
 		if want == "" {
 			want = text
@@ -90,44 +84,59 @@ func TestOnlyAddressesOfAMovedSubnetChange(t *testing.T) {
 	}
 }
 
-func TestMountedSettingsGetTheNewAddressesButStoredDataDoesNot(t *testing.T) {
-	s, dir := newSandbox(t), t.TempDir()
-	require.NoError(t, s.MoveSubnets())
-	withFixedAddress(t, s)
+// withSubnet returns a project that declares a subnet, but no fixed address.
+func withSubnet() *types.Project {
+	pools := []*types.IPAMPool{{Subnet: fixedSubnet}}
+	return &types.Project{Networks: types.Networks{"default": {Ipam: types.IPAMConfig{Config: pools}}}}
+}
 
-	const text = "172.29.47.10"
-	changes := map[string]bool{"conf/Caddyfile": true, "data/app.ini": true, "data/appendonly.aof": false}
-	for name := range changes {
-		require.NoError(t, os.MkdirAll(filepath.Join(dir, filepath.Dir(name)), 0o755))
-		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o444))
-	}
-	require.NoError(t, os.Mkdir(filepath.Join(dir, "pages"), 0o755))
+func movedSandbox(t *testing.T) Sandbox {
+	s := newSandbox(t)
+	require.NoError(t, s.AvoidSubnets([]netip.Prefix{netip.MustParsePrefix(fixedSubnet)}))
+	return s
+}
 
-	var web types.ServiceConfig
-	for _, folder := range []string{"conf", "data", "pages"} {
-		mount := types.ServiceVolumeConfig{Type: types.VolumeTypeBind, Source: filepath.Join(dir, folder)}
-		mount.ReadOnly = folder != "data"
-		web.Volumes = append(web.Volumes, mount)
-	}
-	project := &types.Project{Services: types.Services{"web": web}}
-	_, err := s.Isolate(t.Context(), project)
-	require.NoError(t, err)
+func TestOnlyANetworkThatHasMovedNamesItsOldSubnet(t *testing.T) {
+	kept, moved := withSubnet(), withSubnet()
+	isolated(t, newSandbox(t), kept)
+	isolated(t, movedSandbox(t), moved)
 
-	mounts := s.Uncopied(project)
-	require.Len(t, mounts, 2, "a read-only folder without addresses stays shared")
-	for _, m := range mounts {
-		require.NoError(t, os.MkdirAll(filepath.Dir(m.Copy), 0o755))
-		require.NoError(t, CopyAsIs(t.Context(), m.Original, m.Copy))
-		require.Empty(t, s.MoveAddresses(m))
-	}
+	require.Equal(t, fixedSubnet, kept.Networks["default"].Ipam.Config[0].Subnet)
+	require.Empty(t, kept.Networks["default"].Labels)
+	require.Equal(t, fixedSubnet, moved.Networks["default"].Labels[egress.LabelOldSubnets])
+}
 
-	for name, isChanged := range changes {
-		original, err := os.ReadFile(filepath.Join(dir, name))
+func TestPartnersShareAFreeSubnetAndOthersMove(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir()) // List finds them there
+	t.Setenv("TMP", os.Getenv("TMPDIR"))
+	var boxes [3]Sandbox
+	for i := range boxes {
+		var err error
+		boxes[i], err = New(os.TempDir())
 		require.NoError(t, err)
-		require.Equal(t, text, string(original))
+	}
+	first, second, stranger := boxes[0], boxes[1], boxes[2]
 
-		copied, err := os.ReadFile(s.mirror(resolved(filepath.Join(dir, name))))
-		require.NoError(t, err)
-		require.Equal(t, isChanged, string(copied) != text, name)
+	require.NoError(t, first.ChooseSubnets(t.Context(), withSubnet(), second))
+	require.NoError(t, second.ChooseSubnets(t.Context(), withSubnet(), first))
+	require.NoError(t, stranger.ChooseSubnets(t.Context(), withSubnet(), ""))
+	isolated(t, second, withSubnet())
+
+	require.True(t, first.SharesSubnet(second))
+	require.Empty(t, second.Moved())
+	require.False(t, first.SharesSubnet(stranger))
+	require.Equal(t, []string{fixedSubnet}, stranger.Moved().Old())
+}
+
+func TestAMovedCopyMayNotBeAllowedToReachItsOldSubnet(t *testing.T) {
+	for host, isRefused := range map[string]bool{
+		"all": true, "172.16.0.0/12": true, "172.29.47.10:5432": true, "172.29.48.10": false, "example.org": false,
+	} {
+		moved, kept := movedSandbox(t), newSandbox(t)
+		isolated(t, moved, withSubnet())
+		isolated(t, kept, withSubnet())
+
+		require.Equal(t, isRefused, errors.Is(moved.Close(withSubnet(), []string{host}), egress.ErrMoved), host)
+		require.NoError(t, kept.Close(withSubnet(), []string{host}))
 	}
 }

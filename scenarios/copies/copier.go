@@ -80,20 +80,13 @@ func (c *Copier) CopyMounts(ctx context.Context, project *types.Project, show fu
 	for i, m := range mounts {
 		err := c.copyFiles(ctx, jobFor(m), sizes[i], show)
 		if err == nil {
-			err = c.finishMount(m)
+			err = c.box.MarkCopied(m)
 		}
 		if err != nil {
 			return c.mountError(m.Original, err)
 		}
 	}
 	return nil
-}
-
-func (c *Copier) finishMount(m sandbox.Mounted) error {
-	for _, file := range c.box.MoveAddresses(m) {
-		c.note("the copy of " + file + " still has the original's addresses, because you may not change it")
-	}
-	return c.box.MarkCopied(m)
 }
 
 // fromFolder returns a function that writes the paths in a project's folder as its Compose file does.

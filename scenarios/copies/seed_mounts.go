@@ -4,7 +4,6 @@ import (
 	"context"
 	"os"
 	"path/filepath"
-	"slices"
 	"time"
 
 	"github.com/compose-spec/compose-go/v2/types"
@@ -41,12 +40,11 @@ func (c *Copier) seedMounts(ctx context.Context, project *types.Project, show fu
 	return nil
 }
 
-// seedMount copies a saved folder, except for the files that the project has changed, or that name its addresses. It
-// takes these from the project, as `git pull` would on a server.
+// seedMount copies a saved folder, except for the files that the project has changed. It takes these from the project,
+// as `git pull` would on a server.
 func (c *Copier) seedMount(ctx context.Context, m sandbox.Mounted, saved string, show func(Progress)) error {
 	j := job{Action: copyAction, From: saved, To: m.Copy, AtLeast: sandbox.Readable}
-	own := slices.Concat(c.data.changed, c.box.FilesWithAddresses(m))
-	for _, file := range slices.Compact(slices.Sorted(slices.Values(own))) {
+	for _, file := range c.data.changed {
 		inside, err := filepath.Rel(m.Original, file)
 		if err != nil || !filepath.IsLocal(inside) {
 			continue
@@ -65,7 +63,7 @@ func (c *Copier) seedMount(ctx context.Context, m sandbox.Mounted, saved string,
 	if err := c.copyFiles(ctx, j, size, about(m.Original, show)); err != nil {
 		return err
 	}
-	return c.finishMount(m)
+	return c.box.MarkCopied(m)
 }
 
 // copyAsNew copies a file, if it exists, and gives it the current time, so that caches of its old version are stale.

@@ -130,6 +130,7 @@ func (s *System) Traffic(target string, rate float64) {
 		name = fmt.Sprintf("%s-%d", parsed.Hostname(), n)
 	}
 	s.must(action, s.lab.StartTraffic(s.ctx, workload.Spec{Name: name, Target: workload.Targets{target}, Arrival: workload.Arrival{Rate: rate}}))
+	s.must(action, s.lab.CheckMove(s.ctx))
 }
 
 // Address returns the HOST:PORT at which the test reaches a published TCP port of a node. It may change when the node

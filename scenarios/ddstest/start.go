@@ -35,6 +35,9 @@ import (
 //
 // The copy cannot reach the outside, including the test's own listeners, except for the allow_hosts of its lab.yaml.
 // The test's log lists the connections that were refused.
+//
+// If a subnet that the project declares is in use, for example by a parallel test, the copy gets another one. The test
+// then fails if the copy calls the old subnet, or is unhealthy when it or its traffic starts.
 func Start(t testing.TB, project string) *System {
 	t.Helper()
 	s, action := connect(t), "start "+project
@@ -82,19 +85,27 @@ func Start(t testing.TB, project string) *System {
 	t.Cleanup(s.logRefused)
 	_, err = s.lab.Wire(s.ctx) // a lab can start without it, but a test needs it
 	s.must(action, err)
+	s.must(action, s.lab.CheckMove(s.ctx))
 	return s
 }
 
-// logRefused logs the connections to the outside that the copy has been refused.
+// logRefused logs the connections to the outside that the copy has been refused. Those to a subnet that it has left
+// fail the test.
 func (s *System) logRefused() {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.ctx), cleanupTimeout)
 	defer cancel()
 
 	refused, err := s.lab.Refused(ctx)
-	if err != nil {
-		s.t.Log("ddstest: " + err.Error())
+	if err == nil {
+		err = refused.Check(nil)
 	}
-	if len(refused) > 0 {
+
+	switch {
+	case err != nil && len(s.lab.Moved) > 0:
+		s.t.Error(describe("check the copy", err))
+	case err != nil:
+		s.t.Log("ddstest: " + err.Error())
+	case len(refused) > 0:
 		s.t.Log("ddstest: " + refused.String())
 	}
 }

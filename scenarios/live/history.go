@@ -15,5 +15,6 @@ func (l *Lab) RecordHistory(ctx context.Context, spec drive.Spec, w io.Writer) e
 	if err != nil {
 		return err
 	}
+	spec.Targets = l.Moved.Each(spec.Targets)
 	return drive.Record(ctx, client, spec, w)
 }

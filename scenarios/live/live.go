@@ -31,6 +31,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/lock"
+	"github.com/ddsctl/ddsctl/runtime/sandbox"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/collect"
 	"github.com/ddsctl/ddsctl/runtime/wire"
@@ -73,6 +74,8 @@ type Lab struct {
 	// Definition contains the lab's files. It is nil if they can no longer be read, and DefinitionError is the reason.
 	Definition      *labs.Lab
 	DefinitionError error
+	// Moved has the subnets that the lab has in place of its original's, if it is a private copy.
+	Moved sandbox.Moved
 
 	attached   bool  // ddsctl did not start it
 	unreadable error // why its files cannot be read, or only in part
@@ -110,6 +113,7 @@ func Open(ctx context.Context, e Engine, project string, options Options) (*Lab,
 	l := &Lab{Project: project, Slug: origin.Of(state).Slug, engine: e, options: options, helpers: map[string]*control.Client{}}
 	l.life, l.end = context.WithCancel(context.WithoutCancel(ctx))
 	l.attached = origin.Of(state).Attached
+	l.Moved = sandbox.Sandbox(origin.Of(state).Asked.Sandbox).Moved()
 	l.connectEarly(state)
 	if options.Definition == nil {
 		l.options.Definition = func(ctx context.Context, project string, state engine.State) (*labs.Lab, error) {

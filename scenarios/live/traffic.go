@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ddsctl/ddsctl/labs/code/origin"
 	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/helper"
@@ -31,7 +32,7 @@ func (l *Lab) StartTraffic(ctx context.Context, specs ...workload.Spec) error {
 	if len(specs) == 0 {
 		_, err = c.StartOwn(ctx)
 	} else {
-		_, err = c.Start(ctx, specs...)
+		_, err = c.Start(ctx, origin.MoveTargets(specs, l.Moved)...)
 	}
 	return err
 }

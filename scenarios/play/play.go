@@ -51,6 +51,8 @@ type Options struct {
 	Environment record.Environment
 	// HistoryFile creates a file for a history next to the record. If it is nil, histories are kept only in memory.
 	HistoryFile func(name string) (io.WriteCloser, error)
+	// Check can refuse the run once its traffic has started. It may be nil.
+	Check func(context.Context) error
 	// Progress is called with each event, by one goroutine at a time. It may be nil.
 	Progress func(Event)
 }
@@ -107,7 +109,10 @@ func Run(ctx context.Context, lab Lab, s *script.Scenario, options Options) (rec
 
 	steps := guard.Steps()
 	steps.Seed, steps.TrafficChanged = seed, s.Workloads != nil
-	if err = p.prepare(ctx); err == nil {
+	if err = p.prepare(ctx); err == nil && options.Check != nil {
+		err = options.Check(ctx)
+	}
+	if err == nil {
 		guard.Open(ctx)
 		err = p.settle(ctx, seen)
 	}

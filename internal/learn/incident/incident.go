@@ -83,7 +83,13 @@ func (p *picker) play(ctx context.Context, ws *workspace.Workspace, r workspace.
 	if p.machine.Wire, err = lab.capabilities(ctx); err != nil {
 		return outcome, err
 	}
+	if err := lab.CheckMove(ctx); err != nil {
+		return outcome, err
+	}
 	c, err := p.pose(ctx, m, lab.Slug)
+	if err == nil {
+		err = lab.CheckMove(ctx) // the fault may have made it call its old subnet
+	}
 	if err != nil {
 		return outcome, err
 	}

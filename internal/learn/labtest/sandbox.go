@@ -13,6 +13,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/learn/lessonrun"
 	"github.com/ddsctl/ddsctl/internal/learn/lessonrun/perform"
 	"github.com/ddsctl/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/lock"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"
 	"github.com/ddsctl/ddsctl/scenarios/lesson"
@@ -25,6 +26,13 @@ func (t *tester) enter(ctx context.Context, ws *workspace.Workspace) error {
 	t.ws, t.quiet, t.sandbox = ws, &quiet, box
 	t.stage = perform.Stage{Env: labenv.Of(t.quiet), Project: box.Name(t.lab.Project.Name), Performer: t}
 	t.recorder.Omit(box.Suffix())
+
+	if err := box.ChooseSubnets(ctx, t.lab.Project, ""); err != nil {
+		return err
+	}
+	if old := box.Moved().Old(); old != nil {
+		return egress.Moved(old, errors.New("the commands of its guide could reach that subnet from this machine"))
+	}
 
 	t.original = t.lab.Source
 	if t.lab.Format == nil || (len(t.lab.Format.Exercises) == 0 && !t.hasProgram()) {

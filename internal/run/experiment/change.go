@@ -102,7 +102,8 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 
 		return ws.InSandbox(ctx, func(inner *workspace.Workspace) (err error) {
 			err = errors.Join(inner.Sandbox.Declare(origin.AllowedHosts(c.after)),
-				inner.Sandbox.MoveSubnets(), outer.Sandbox.MoveSubnets())
+				outer.Sandbox.ChooseSubnets(ctx, c.after.Project, inner.Sandbox),
+				inner.Sandbox.ChooseSubnets(ctx, before.lab.Project, outer.Sandbox))
 			if err != nil {
 				return err
 			}
@@ -114,12 +115,29 @@ func (c change) run(ctx context.Context, ws *workspace.Workspace) (r result, err
 			defer own.ws.Close()
 
 			s := newSeries(c.Plan, ws.Console, kept, began, control, own)
+			s.inTurn = inner.Sandbox.SharesSubnet(outer.Sandbox)
 			r, err = c.prove(ctx, &upgrade{series: s, sides: [2]upgradable{control, own}, isBusy: isBusy})
 			r.refused = egress.Sum(control.refused, own.refused)
-			return r.refused.Explain(err)
+			return r.refused.Check(err)
 		})
 	})
+	if errors.Is(err, egress.ErrMoved) && ctx.Err() == nil {
+		return c.unfit(err), nil
+	}
 	return r, err
+}
+
+// unfit is the result for a side that may not behave like the project, because it has moved to another subnet.
+func (c change) unfit(moved error) result {
+	lines := strings.Split(moved.Error(), "\n")
+	r := c.undecided("Could not tell: " + lines[0] + ".")
+	if len(lines) > 1 {
+		r.Change.Notes = append(r.Change.Notes, rounds.Note{Text: "The whole error:", Example: lines})
+	}
+
+	next := hint.Of(moved)
+	r.Change.Notes = append(r.Change.Notes, rounds.Note{Text: strings.ToUpper(next[:1]) + next[1:] + "."})
+	return r
 }
 
 func machineIsBusy(ctx context.Context, ws *workspace.Workspace) (bool, error) {

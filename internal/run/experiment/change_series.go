@@ -3,7 +3,6 @@ package experiment
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -15,7 +14,7 @@ import (
 )
 
 // timeLimit is the time in which the rounds of an experiment must end. It includes everything before them, except for
-// building images. The first rounds.Min rounds are played in any case.
+// building images. The first rounds.Min rounds are played in any case. Sides that take turns get three times that.
 const timeLimit = 8 * time.Minute
 
 const busyProblem = "Could not tell: " + hostload.Mark + ", so the figures would not be those of the project. " +
@@ -30,7 +29,9 @@ type contender interface {
 	start(ctx context.Context, prefix string, tell func(string)) (rounds.Round, error)
 	measureHealthy(ctx context.Context, tell func(string)) (rounds.Round, error)
 	playFault(ctx context.Context, healthy rounds.Round, tell func(string)) (rounds.Round, error)
-	// finish keeps the evidence of the round, and removes the copy.
+	// remove removes the copy before the round has ended, so that the other side can start.
+	remove(ctx context.Context, tell func(string)) error
+	// finish keeps the evidence of the round, and removes the copy if it is still there.
 	finish(ctx context.Context, r rounds.Round, tell func(string)) error
 
 	// messages returns what the side has to say since the last call.
@@ -49,6 +50,8 @@ type series struct {
 	evidence *evidence
 	began    time.Time
 	copies   [2]contender
+	// inTurn is true if both sides need the same subnet. The control then plays each round before the other side.
+	inTurn bool
 	// headStart is how long it has taken, before play, to build the images and to start the first round's copies.
 	headStart time.Duration
 
@@ -72,7 +75,7 @@ func (s *series) play(ctx context.Context) (problem string, err error) {
 	var longest time.Duration
 	for isFirst := true; !s.verdict.IsFinal; isFirst = false {
 		if s.verdict.Rounds >= rounds.Min && s.timeLeft() < longest {
-			s.con.Say("there is no time for another round within the limit of %v", timeLimit)
+			s.con.Say("there is no time for another round within the limit of %v", s.limit())
 			break
 		}
 
@@ -97,9 +100,21 @@ func (s *series) play(ctx context.Context) (problem string, err error) {
 	return "", nil
 }
 
-func (s *series) building() time.Duration { return max(s.copies[0].building(), s.copies[1].building()) }
+func (s *series) building() time.Duration {
+	if s.inTurn {
+		return s.copies[0].building() + s.copies[1].building()
+	}
+	return max(s.copies[0].building(), s.copies[1].building())
+}
 
-func (s *series) timeLeft() time.Duration { return timeLimit - time.Since(s.began) + s.building() }
+func (s *series) limit() time.Duration {
+	if s.inTurn {
+		return 3 * timeLimit
+	}
+	return timeLimit
+}
+
+func (s *series) timeLeft() time.Duration { return s.limit() - time.Since(s.began) + s.building() }
 
 // tellLength says how long the remaining rounds will take.
 func (s *series) tellLength(round time.Duration) {
@@ -116,7 +131,7 @@ func (s *series) tellLength(round time.Duration) {
 
 // outcome is what a round has come to.
 type outcome struct {
-	both [2]rounds.Round
+	both, healthy [2]rounds.Round
 	// problem is why the round does not count, or "". isLasting is true if playing it again would hide that.
 	problem   string
 	isLasting bool
@@ -126,14 +141,15 @@ type outcome struct {
 func (s *series) playRound(ctx context.Context) (problem string, err error) {
 	number := s.verdict.Rounds + 1
 	o, err := s.measure(ctx, number)
-	_, unfinished := s.onEach(ctx, number, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
-		return rounds.Round{}, s.copies[i].finish(ctx, o.both[i], tell)
-	})
+	finish := func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
+		return o.both[i], s.copies[i].finish(ctx, o.both[i], tell)
+	}
+	unfinished := s.onEach(ctx, number, bothSides, &o.both, finish)
 	s.tellMessages()
 	if ctx.Err() != nil {
 		return "", context.Cause(ctx)
 	}
-	if err := errors.Join(err, unfinished); err != nil {
+	if err := joinFailures([2]error{err, unfinished}); err != nil {
 		return "", err
 	}
 
@@ -161,40 +177,72 @@ func (s *series) playRound(ctx context.Context) (problem string, err error) {
 	return "", nil
 }
 
-// measure starts both sides, and measures them without and with the fault. It stops at the first part with a problem.
+// measure plays a round on both sides. It stops at the first part with a problem.
 func (s *series) measure(ctx context.Context, number int) (o outcome, err error) {
-	o.both, err = s.onEach(ctx, number, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
-		return s.copies[i].start(ctx, s.evidence.prefix(number, i), tell)
-	})
-	s.tellMessages()
-	o.checkHealthy(s.sides)
-	if err != nil || o.problem != "" {
-		return o, err
+	last := bothSides
+	if s.inTurn {
+		if err := s.playControl(ctx, number, &o); err != nil || o.problem != "" {
+			return o, err
+		}
+		last = bothSides[1:]
 	}
-
-	o.both, err = s.onBoth(ctx, number, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
-		return s.copies[i].measureHealthy(ctx, func(text string) { tell("without the fault, " + text) })
-	})
-	o.checkHealthy(s.sides)
-	if o.problem == "" && rounds.Overloaded(o.both[0], o.both[1]) {
-		o.problem = busyProblem
-	}
-	if err != nil || o.problem != "" {
-		return o, err
-	}
-
-	healthy := o.both
-	o.both, err = s.onBoth(ctx, number, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
-		return s.copies[i].playFault(ctx, healthy[i], tell)
-	})
-	o.checkFaulty(s.sides)
-	if err != nil || o.problem != "" {
+	if err := s.playSides(ctx, number, last, &o); err != nil || o.problem != "" {
 		return o, err
 	}
 
 	o.both, err = s.followCalls(ctx, number, o.both)
 	o.checkFaulty(s.sides)
 	return o, err
+}
+
+// playControl plays the control's turn, and removes its copy.
+func (s *series) playControl(ctx context.Context, number int, o *outcome) error {
+	control := bothSides[:1]
+	if err := s.playSides(ctx, number, control, o); err != nil || o.problem != "" {
+		return err
+	}
+
+	leave := func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
+		tell("watching its calls")
+		r := s.WatchAlone(ctx, o.both[i])
+		return r, s.copies[i].remove(ctx, tell)
+	}
+	err := s.on(ctx, number, control, &o.both, leave)
+	o.checkFaulty(s.sides)
+	return err
+}
+
+// playSides starts some sides, and measures them without and with the fault.
+func (s *series) playSides(ctx context.Context, number int, sides []int, o *outcome) error {
+	on := func(play sidePlay) error { return s.on(ctx, number, sides, &o.both, play) }
+	start := func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
+		return s.copies[i].start(ctx, s.evidence.prefix(number, i), tell)
+	}
+
+	err := s.onEach(ctx, number, sides, &o.both, start)
+	s.tellMessages()
+	o.checkHealthy(s.sides)
+	if err != nil || o.problem != "" {
+		return err
+	}
+
+	err = on(func(ctx context.Context, i int, tell func(string)) (_ rounds.Round, err error) {
+		o.healthy[i], err = s.copies[i].measureHealthy(ctx, func(text string) { tell("without the fault, " + text) })
+		return o.healthy[i], err
+	})
+	o.checkHealthy(s.sides)
+	if o.problem == "" && rounds.Overloaded(o.healthy[0], o.healthy[1]) {
+		o.problem = busyProblem
+	}
+	if err != nil || o.problem != "" {
+		return err
+	}
+
+	err = on(func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
+		return s.copies[i].playFault(ctx, o.healthy[i], tell)
+	})
+	o.checkFaulty(s.sides)
+	return err
 }
 
 // followCalls waits until both sides have made their calls again, and shows what it is waiting for.
@@ -235,18 +283,21 @@ func (o *outcome) checkHealthy(sides [2]rounds.Side) {
 	}
 }
 
-// onBoth plays a part of a round on both sides at once, and shows a line for each. An error of one side ends the other
-// one, too.
-func (s *series) onBoth(ctx context.Context, number int,
-	play func(ctx context.Context, side int, tell func(string)) (rounds.Round, error),
-) (both [2]rounds.Round, err error) {
+// sidePlay is what one side does in a part of a round.
+type sidePlay func(ctx context.Context, side int, tell func(string)) (rounds.Round, error)
+
+var bothSides = []int{0, 1}
+
+// on plays a part of a round on some sides, puts their results into both, and shows a line for each. They play at once
+// unless they take turns. An error of one side ends the other one, too.
+func (s *series) on(ctx context.Context, number int, sides []int, both *[2]rounds.Round, play sidePlay) error {
 	progress := s.con.Progress()
 	defer progress.Close()
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 
 	var playing sync.WaitGroup
-	for i := range both {
+	for _, i := range sides {
 		title := s.title(number, i)
 		tell := func(text string) { progress.Update(title, title, output.Working, text) }
 		tell("preparing")
@@ -260,9 +311,12 @@ func (s *series) onBoth(ctx context.Context, number int,
 			both[i] = r
 			tell("waiting for the other side")
 		})
+		if s.inTurn {
+			playing.Wait()
+		}
 	}
 	playing.Wait()
-	return both, context.Cause(ctx)
+	return context.Cause(ctx)
 }
 
 func (s *series) title(number, side int) string {

@@ -41,6 +41,23 @@ func TestWhatAStartDecidesGivesACommentNoVerdict(t *testing.T) {
 	}
 }
 
+func TestSidesThatTakeTurnsGetTheSameVerdicts(t *testing.T) {
+	good, bad := round(0, 0.002), round(200, 2)
+	for want, sides := range map[expect.Verdict][2]*script{
+		expect.Holds:   {playing(bad), playing(good, busy, good, good, good, good)},
+		expect.Fails:   {playing(good), playing(bad)},
+		expect.Unknown: {playing(busy), playing(good)},
+	} {
+		shared := &subnet{}
+		sides[0].subnet, sides[1].subnet = shared, shared
+
+		r, _, err := compared(t, sides[0], sides[1])
+		require.NoError(t, err)
+		require.Equal(t, want, r.Verdict)
+		require.Empty(t, shared.owner)
+	}
+}
+
 func TestARareOutageDoesNotPassAndItsRoundIsNamed(t *testing.T) {
 	fast := round(0, 0.002)
 	r, _, err := compared(t, playing(round(0, 0.5)), playing(fast, fast, round(178, 0.002), fast, fast))

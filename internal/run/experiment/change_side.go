@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/activity"
 	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/extension"
+	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"
 	"github.com/ddsctl/ddsctl/scenarios/copies"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
@@ -44,6 +45,8 @@ type sideCopy struct {
 	refused    egress.Refusals // of all finished rounds; those of a start that has failed are in its error instead
 
 	now runningCopy
+	// unsaved saves the measurements of the copy that was disconnected last. It is nil once they are saved.
+	unsaved func(rounds.Round) error
 }
 
 // runningCopy is the copy of the current round. Its pointers are nil until the start has got that far.
@@ -91,7 +94,7 @@ func (s *sideCopy) connect(ctx context.Context, prefix string, tell func(string)
 
 	hidden := s.secretsOf(ctx, s.now.up, s.now.lab)
 	s.now.seen = rounds.Watch(context.WithoutCancel(ctx), s.now.lab, hidden.Values) // finish closes it
-	return nil
+	return s.now.lab.CheckMove(ctx)
 }
 
 // ensure starts the copy's containers. After an error, the copy is nil unless its programs have failed.
@@ -110,7 +113,7 @@ func (s *sideCopy) ensure(ctx context.Context, tell func(string)) (*workspace.En
 	s.said.showWith(nil)
 	if err != nil {
 		file := keepLog(ctx, s.ws, up, s.now.prefix+logSuffix, s.secretsOf(ctx, up, nil).Text)
-		if !isOwnFailure(err) {
+		if !launch.IsOwnFailure(err) {
 			up = nil
 		}
 		return up, afterRemoval(s.checkout, fmt.Errorf("start %s: %w", s.label, err), file)
@@ -161,12 +164,27 @@ func (s *sideCopy) playFault(ctx context.Context, healthy rounds.Round, tell fun
 }
 
 func (s *sideCopy) finish(ctx context.Context, r rounds.Round, tell func(string)) error {
+	defer s.save(r)
+	return s.remove(ctx, tell)
+}
+
+func (s *sideCopy) save(r rounds.Round) {
+	if s.unsaved == nil {
+		return
+	}
+	if err := s.unsaved(r); err != nil {
+		s.ws.Warn(fmt.Sprintf("the measurements could not be saved: %v", err))
+	}
+	s.unsaved = nil
+}
+
+func (s *sideCopy) remove(ctx context.Context, tell func(string)) error {
 	up := s.now.up
 	if up == nil {
 		return nil
 	}
 
-	err := s.disconnect(ctx, r, tell)
+	err := s.disconnect(ctx, tell)
 	if ctx.Err() != nil {
 		return err
 	}
@@ -174,25 +192,29 @@ func (s *sideCopy) finish(ctx context.Context, r rounds.Round, tell func(string)
 	return errors.Join(err, up.Discard(ctx))
 }
 
-// disconnect keeps the evidence of the running copy, and forgets the copy.
-func (s *sideCopy) disconnect(ctx context.Context, r rounds.Round, tell func(string)) (err error) {
+// disconnect keeps the logs of the running copy, and forgets the copy. Call save afterwards.
+func (s *sideCopy) disconnect(ctx context.Context, tell func(string)) (err error) {
 	now := s.now
 	s.now = runningCopy{}
 
 	tell("saving its logs")
 	var reading sync.WaitGroup
+	var refused egress.Refusals
+	var unread error
 	hidden := s.secretsOf(ctx, now.up, now.lab)
 	if now.lab != nil {
-		reading.Go(func() { s.refused = egress.Sum(s.refused, s.ws.Refused(ctx, now.up.Lab.Name)) })
+		reading.Go(func() { refused, unread = s.ws.Refused(ctx, now.up.Lab.Name) })
 		now.seen.Close()
-		if err := saveMeasurements(now.prefix, s.Plan, r, now.seen.Since(time.Time{}), hidden.Values); err != nil {
-			s.ws.Warn(fmt.Sprintf("the measurements could not be saved: %v", err))
+		s.unsaved = func(r rounds.Round) error {
+			return saveMeasurements(now.prefix, s.Plan, r, now.seen.Since(time.Time{}), hidden.Values)
 		}
 		err = now.lab.Close()
 	}
 	keepLog(ctx, s.ws, now.up, now.prefix+logSuffix, hidden.Text)
 	reading.Wait()
-	return err
+
+	s.refused = egress.Sum(s.refused, refused)
+	return errors.Join(err, unread, refused.Check(nil))
 }
 
 // explainUnhealthy describes why a side has not been measured without the fault.

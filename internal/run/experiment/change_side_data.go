@@ -4,16 +4,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 	"time"
 
+	"github.com/ddsctl/ddsctl/labs/code/origin"
 	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/crashlog"
-	"github.com/ddsctl/ddsctl/runtime/diagnosis"
-	"github.com/ddsctl/ddsctl/runtime/ready"
+	"github.com/ddsctl/ddsctl/runtime/launch"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/copies"
 	"github.com/ddsctl/ddsctl/scenarios/experiment/rounds"
@@ -44,7 +43,7 @@ func (s *sideCopy) tryStart(ctx context.Context, prefix string, tell func(string
 	}
 
 	err = s.connect(ctx, prefix, tell)
-	if isOwnFailure(err) && ctx.Err() == nil {
+	if launch.IsOwnFailure(err) && ctx.Err() == nil {
 		why := strings.TrimPrefix(err.Error(), "start "+s.label+": ")
 		return startFailure{why: s.ws.Sandbox.Original(why), err: err}, nil
 	}
@@ -58,13 +57,6 @@ func (s *sideCopy) tryStart(ctx context.Context, prefix string, tell func(string
 	}
 	s.now.isUnused = f.why == ""
 	return f, context.Cause(ctx)
-}
-
-// isOwnFailure reports whether a start has failed through a program of the project, and not through the engine.
-func isOwnFailure(err error) bool {
-	_, hasExited := errors.AsType[*ready.ExitError](err)
-	_, isLate := errors.AsType[*ready.TimeoutError](err)
-	return (hasExited || isLate || errors.Is(err, ready.ErrHopeless)) && !errors.Is(err, diagnosis.FullDisk)
 }
 
 // awaitWork waits until the copy serves requests and all its nodes work. Otherwise it returns why they do not.
@@ -140,7 +132,9 @@ func (s *sideCopy) writeData(ctx context.Context, tell func(string)) (_ *storedD
 		return nil, err
 	}
 	data := &storedData{readings: s.readInvariants(ctx, tell)}
-	if err := s.disconnect(ctx, rounds.Round{}, tell); err != nil {
+	err = s.disconnect(ctx, tell)
+	s.save(rounds.Round{})
+	if err != nil {
 		return nil, err
 	}
 
@@ -201,7 +195,7 @@ func (s *sideCopy) readInvariants(ctx context.Context, tell func(string)) (readi
 // workloads returns the traffic of the next start. On stored data, it has another seed, so that its random keys are not
 // those that have been written already.
 func (s *sideCopy) workloads() []workload.Spec {
-	all := slices.Clone(s.Workloads)
+	all := origin.MoveTargets(s.Workloads, s.ws.Sandbox.Moved())
 	if s.data != nil {
 		for i := range all {
 			all[i].Seed = all[i].WithDefaults().Seed + 1

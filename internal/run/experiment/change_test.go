@@ -44,6 +44,7 @@ type script struct {
 	err                    error         // of a fault
 	invariants             []format.Invariant
 	difference             difference
+	subnet                 *subnet // that both sides need, or nil
 
 	prefix                   string
 	starts, played, finished int
@@ -59,7 +60,7 @@ func (s *script) start(_ context.Context, prefix string, _ func(string)) (rounds
 	}
 	time.Sleep(s.startup)
 	s.starts, s.prefix = s.starts+1, prefix
-	return rounds.Round{}, nil
+	return rounds.Round{}, s.subnet.take(s.label)
 }
 
 func (s *script) measureHealthy(context.Context, func(string)) (rounds.Round, error) {
@@ -79,9 +80,35 @@ func (s *script) playFault(_ context.Context, healthy rounds.Round, _ func(strin
 	return r, s.err
 }
 
+func (s *script) remove(context.Context, func(string)) error {
+	s.subnet.free(s.label)
+	return nil
+}
+
 func (s *script) finish(context.Context, rounds.Round, func(string)) error {
+	s.subnet.free(s.label)
 	s.finished++
 	return os.MkdirAll(filepath.Dir(s.prefix), 0o700)
+}
+
+// subnet can belong to one side at a time. A nil subnet has room for both.
+type subnet struct{ owner string }
+
+func (s *subnet) take(side string) error {
+	switch {
+	case s == nil:
+	case s.owner != "" && s.owner != side:
+		return errors.New(s.owner + " has the subnet")
+	default:
+		s.owner = side
+	}
+	return nil
+}
+
+func (s *subnet) free(side string) {
+	if s != nil && s.owner == side {
+		s.owner = ""
+	}
 }
 
 func playing(faulty ...rounds.Round) *script { return &script{faulty: faulty} }
@@ -109,7 +136,9 @@ func compared(t *testing.T, control, own *script) (report, string, error) {
 	var shown bytes.Buffer
 	kept := newEvidence("shop", t.Name(), nil)
 	con := console.New(nil, &shown, &shown)
-	only, err := c.compare(t.Context(), newSeries(c.Plan, con, kept, time.Now(), control, own))
+	s := newSeries(c.Plan, con, kept, time.Now(), control, own)
+	s.inTurn = own.subnet != nil
+	only, err := c.compare(t.Context(), s)
 	if err != nil {
 		return report{}, "", err
 	}

@@ -71,7 +71,7 @@ const (
 )
 
 // upgrade starts both sides before the rounds: first without data, and then on the data that the revision has written.
-// It leaves their copies running for the first round.
+// It leaves their copies running for the first round, unless they take turns.
 type upgrade struct {
 	*series
 
@@ -80,6 +80,8 @@ type upgrade struct {
 
 	data  *storedData // nil if the project stores none
 	notes []rounds.Note
+	// restarted is what the revision has read after its start on that data.
+	restarted dataReadings
 }
 
 // settled is a result that needs no round. The zero value is none.
@@ -94,9 +96,16 @@ func couldNotTell(format string, args ...any) settled {
 
 // prepare returns the result if a start has settled it. In that case, and after an error, no copy is left running.
 func (u *upgrade) prepare(ctx context.Context) (result settled, err error) {
+	if u.inTurn {
+		u.con.Say("both sides keep the project's subnet, so they take turns")
+	}
+
 	result, err = u.startTwice(ctx)
+	if u.inTurn {
+		u.headStart = u.building()
+	}
 	if result != (settled{}) || err != nil {
-		err = errors.Join(err, u.finishBoth(ctx))
+		err = joinFailures([2]error{err, u.finishBoth(ctx)})
 	}
 	return result, cmp.Or(context.Cause(ctx), err)
 }
@@ -125,16 +134,31 @@ func (u *upgrade) startTwice(ctx context.Context) (settled, error) {
 	return settled{}, u.checkInvariants(ctx)
 }
 
-// startBoth starts both sides at the same time. The revision writes its data right after its first start, so that the
-// amount does not depend on how long the other side takes to build.
+// startBoth starts both sides. The revision writes its data right after its first start, so that the amount does not
+// depend on how long the other side takes to build.
 func (u *upgrade) startBoth(ctx context.Context, in setting) (settled, error) {
 	var failures [2]startFailure
+	var isBlocked bool // after an error, the control may still have the subnet
 	err := u.each(ctx, func(ctx context.Context, i int, tell func(string)) (err error) {
+		if u.inTurn {
+			if isBlocked {
+				return nil
+			}
+			defer func() { isBlocked = err != nil }()
+		}
+
 		failures[i], err = u.sides[i].tryStart(ctx, u.prefix(in, i), tell)
 		if i == 0 && in == withoutData && failures[i].why == "" && err == nil {
 			err = u.writeData(ctx, tell)
 		}
-		return err
+		if !u.inTurn || err != nil {
+			return err
+		}
+
+		if i == 0 && in == onData && failures[i].why == "" && len(u.data.readings) > 0 {
+			u.restarted, err = u.sides[i].readData(ctx, tell)
+		}
+		return errors.Join(err, u.sides[i].finish(ctx, rounds.Round{}, tell))
 	})
 
 	name, control, own := u.sides[0].name(), failures[0], failures[1]
@@ -207,10 +231,12 @@ func (u *upgrade) startAgain(ctx context.Context, in setting, first startFailure
 // checkInvariants lets the rounds start without data if the stored data could falsify an invariant. One that compares
 // the rows of a table with the lines of a log would take the stored rows for those that a fault has lost.
 func (u *upgrade) checkInvariants(ctx context.Context) error {
-	var now [2]dataReadings
-	if len(u.data.readings) > 0 {
-		err := u.each(ctx, func(ctx context.Context, i int, tell func(string)) (err error) {
-			now[i], err = u.sides[i].readData(ctx, tell) // both pause, so that they get the same traffic
+	if len(u.data.readings) > 0 && !u.inTurn {
+		err := u.each(ctx, func(ctx context.Context, i int, tell func(string)) error {
+			readings, err := u.sides[i].readData(ctx, tell) // both pause, so that they get the same traffic
+			if i == 0 {
+				u.restarted = readings
+			}
 			return err
 		})
 		if err != nil {
@@ -218,7 +244,7 @@ func (u *upgrade) checkInvariants(ctx context.Context) error {
 		}
 	}
 
-	doubt := u.data.readings.doubtAfterRestart(now[0])
+	doubt := u.data.readings.doubtAfterRestart(u.restarted)
 	if doubt == "" {
 		u.note("Each round started on the data that %s had written.", u.sides[0].name())
 		return nil
@@ -254,13 +280,13 @@ func (u *upgrade) finishBoth(ctx context.Context) error {
 	})
 }
 
-// each does something on both sides at the same time.
+// each does something on both sides.
 func (u *upgrade) each(ctx context.Context, do func(ctx context.Context, side int, tell func(string)) error) error {
 	defer u.tellMessages()
-	_, err := u.onEach(ctx, 0, func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
+	play := func(ctx context.Context, i int, tell func(string)) (rounds.Round, error) {
 		return rounds.Round{}, do(ctx, i, tell)
-	})
-	return err
+	}
+	return u.onEach(ctx, 0, bothSides, new([2]rounds.Round), play)
 }
 
 func (u *upgrade) note(format string, args ...any) {

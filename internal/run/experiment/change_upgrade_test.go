@@ -27,6 +27,7 @@ type installation struct {
 	stores     *storedData
 	reads      dataReadings
 	leftBehind []string
+	subnet     *subnet
 
 	data      *storedData
 	hadData   []bool
@@ -42,7 +43,7 @@ func (s *installation) tryStart(context.Context, string, func(string)) (f startF
 		f = s.failures[len(s.hadData)]
 	}
 	s.hadData, s.isRunning = append(s.hadData, s.data != nil), true
-	return f, nil
+	return f, s.subnet.take(s.label)
 }
 
 func (s *installation) writeData(context.Context, func(string)) (*storedData, error) {
@@ -56,11 +57,15 @@ func (s *installation) useData(_ context.Context, data *storedData) []string {
 }
 
 func (s *installation) readData(context.Context, func(string)) (dataReadings, error) {
+	if !s.isRunning {
+		return nil, errors.New("no copy is running")
+	}
 	return s.reads, nil
 }
 
 func (s *installation) finish(context.Context, rounds.Round, func(string)) error {
 	s.isRunning = false
+	s.subnet.free(s.label)
 	return nil
 }
 
@@ -171,6 +176,26 @@ func TestTheRoundsStartOnDataUnlessThatCouldFalsifyAnInvariant(t *testing.T) {
 			require.Equal(t, []bool{false, true}, side.hadData, says)
 			require.Equal(t, []bool{c.keepsData, c.keepsData}, []bool{side.data != nil, side.isRunning}, says)
 		}
+	}
+}
+
+func TestSidesThatTakeTurnsAreUpgradedOneAfterTheOther(t *testing.T) {
+	for after, says := range map[float64]string{0: "Each round started", -100: "and -100 after it"} {
+		shared := &subnet{}
+		control := &installation{
+			stores: &storedData{readings: dataReadings{{"no order is lost", new(0.0)}}},
+			reads:  dataReadings{{"no order is lost", &after}}, subnet: shared,
+		}
+		own := &installation{subnet: shared}
+		u := upgradeOf(t, control, own)
+		u.inTurn = true
+
+		early, err := u.prepare(t.Context())
+		require.NoError(t, err)
+		require.Zero(t, early)
+		require.Contains(t, u.notes[0].Text, says)
+		require.Equal(t, []bool{false, true}, own.hadData)
+		require.Empty(t, shared.owner)
 	}
 }
 

@@ -3,6 +3,7 @@
 package experiment
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -132,16 +133,16 @@ func runDeclared(ctx context.Context, ws *workspace.Workspace, o Options, lab *l
 		progress := ws.Progress()
 		defer progress.Close()
 		tables, err := trials.Compare(ctx, ws, up, chosen, showOn(progress))
+		refused, unread := ws.Refused(ctx, up.Lab.Name)
+		if err := refused.Check(cmp.Or(err, unread)); err != nil {
+			return err
+		}
+
 		for _, table := range tables {
 			results = append(results, resultOf(table))
 		}
-
-		refused := ws.Refused(ctx, up.Lab.Name)
-		if len(results) == 0 {
-			return refused.Explain(err)
-		}
 		results[0].refused = refused // all experiments have used this copy
-		return err
+		return nil
 	})
 	return results, err
 }

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -147,12 +148,13 @@ func sweepCalls(ctx context.Context, con *console.Console, o Options, lab *live.
 	result, err := calls.Run(ctx, lab, options)
 	shown.close()
 	result.Project = o.sandbox.Original(result.Project)
-	result.Refused = o.refused()
+	var unfit error // for any verdict
+	result.Refused, unfit = o.refused(nil)
 	if o.stays {
 		err = errors.Join(err, o.stopTarget(ctx, lab))
 	}
-	if len(result.Outcomes)+len(result.Untried) == 0 && err != nil {
-		return result.Refused.Explain(err)
+	if unfit != nil || (len(result.Outcomes)+len(result.Untried) == 0 && err != nil) {
+		return result.Refused.Check(cmp.Or(unfit, err))
 	}
 	o.unfinished = err != nil || ctx.Err() != nil || len(result.Outcomes) == 0
 	err = errors.Join(err, reportSweep(con, o, lab.Definition, result, recreate != nil), ctx.Err())

@@ -60,7 +60,7 @@ type Options struct {
 	traffic  []workload.Spec
 	target   workload.Spec // for Target
 	// readRefused returns the refused connections of a real lab. It is nil for a model.
-	readRefused func() egress.Refusals
+	readRefused func() (egress.Refusals, error)
 	// noTraffic is the reason why a dry run is all that is possible, or nil.
 	noTraffic error
 	// earlierSweep is the result in Compare, for Calls, or nil.
@@ -147,7 +147,13 @@ func exploreLab(ctx context.Context, ws *workspace.Workspace, o Options, request
 	o.describe(up.Lab, lab.Definition)
 	o.stays = o.Keep || !up.Started()
 	var earlier egress.Refusals // of the copies that a sweep has replaced
-	o.readRefused = func() egress.Refusals { return egress.Sum(earlier, ws.Refused(ctx, up.Lab.Name)) }
+	o.readRefused = func() (egress.Refusals, error) {
+		refused, err := ws.Refused(ctx, up.Lab.Name)
+		return egress.Sum(earlier, refused), err
+	}
+	if err := lab.CheckMove(ctx); err != nil {
+		return err
+	}
 	if !o.Calls {
 		return tryFaults(ctx, ws.Console, o, lab, lab.Definition)
 	}
@@ -155,11 +161,13 @@ func exploreLab(ctx context.Context, ws *workspace.Workspace, o Options, request
 		return sweepCalls(ctx, ws.Console, o, lab, nil)
 	}
 	return sweepCalls(ctx, ws.Console, o, lab, func(ctx context.Context) (*live.Lab, error) {
-		earlier = o.refused()
+		var err error
+		if earlier, err = o.refused(nil); err != nil {
+			return nil, err
+		}
 		if err := errors.Join(lab.Close(), up.Cleanup(ctx)); err != nil {
 			return nil, err
 		}
-		var err error
 		if up, err = ws.Ensure(ctx, request); err != nil {
 			return nil, err
 		}
@@ -177,12 +185,14 @@ func (o Options) budgetLeft() time.Duration {
 	return max(o.Budget-time.Since(o.began), time.Nanosecond)
 }
 
-// refused returns the connections to the outside that the lab has been refused so far.
-func (o Options) refused() egress.Refusals {
+// refused returns the connections to the outside that the lab has been refused so far, and the failure with what they
+// add to it. The failure may be nil.
+func (o Options) refused(failure error) (egress.Refusals, error) {
 	if o.readRefused == nil {
-		return nil
+		return nil, failure
 	}
-	return o.readRefused()
+	refused, err := o.readRefused()
+	return refused, refused.Check(cmp.Or(failure, err))
 }
 
 // use notes the traffic of the exploration. A dry run needs none.
@@ -251,7 +261,8 @@ func tryFaults(ctx context.Context, con *console.Console, o Options, lab explore
 	seen, err := explore.Look(ctx, lab, trafficTimeout)
 	done()
 	if err != nil {
-		return o.refused().Explain(err)
+		_, err = o.refused(err)
+		return err
 	}
 	if o.noTraffic != nil {
 		seen = explore.AsIfUsed(seen)
@@ -279,9 +290,8 @@ func tryFaults(ctx context.Context, con *console.Console, o Options, lab explore
 	o.Progress = func(e explore.Event) { showTrial(progress, e) }
 	result, err := explore.Run(ctx, lab, trials, o.Options)
 	progress.Close()
-	result.Refused = o.refused()
-	if err != nil {
-		return result.Refused.Explain(err)
+	if result.Refused, err = o.refused(err); err != nil {
+		return err
 	}
 	result.Project = o.sandbox.Original(result.Project)
 	result.Healthy.Project = result.Project

@@ -75,7 +75,10 @@ func (o *Options) startTarget(ctx context.Context, lab *live.Lab) (others []stri
 	if err := lab.StartTraffic(ctx, o.target); err != nil {
 		return nil, fmt.Errorf("send requests to --target: %w", err)
 	}
-	return others, o.expectRefusal(ctx, lab)
+	if err := o.expectRefusal(ctx, lab); err != nil {
+		return nil, err
+	}
+	return others, lab.CheckMove(ctx)
 }
 
 // expectRefusal makes 401 or 403 the expected status of --target, if that is what its user gets. A permission check is

@@ -129,16 +129,17 @@ func (r *scenarioRuns) one(ctx context.Context, entry script.Compare, earlier []
 	run, err := play.Run(ctx, used, r.found.Scenario, play.Options{
 		Scenario: r.found.Name, Lab: lab.Slug, Project: r.ws.Sandbox.Original(lab.Project), Seed: r.options.Seed,
 		Entry: entry, Environment: Environment(ctx, r.ws), HistoryFile: folder.File, Progress: show.event,
+		Check: lab.CheckMove,
 	})
 	show.close()
 	if err := used.giveBack(ctx); err != nil {
 		r.ws.Warn(err.Error())
 	}
 	r.scaleBack(ctx, lab)
-	refused := r.ws.Refused(ctx, lab.Project)
+	refused, unread := r.ws.Refused(ctx, lab.Project)
 	run.Refused, r.refused = refused.Since(r.refused), refused
-	if err != nil {
-		return run.Refused.Explain(fmt.Errorf("scenario %s: %w", r.found.Name, err))
+	if err := run.Refused.Check(cmp.Or(err, unread)); err != nil {
+		return fmt.Errorf("scenario %s: %w", r.found.Name, err)
 	}
 	run.Command, run.Script = r.command(run.Seed), string(r.found.Text)
 	run.SetTraffic(r.traffic)

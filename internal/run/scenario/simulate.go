@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/overwrite"
 	"github.com/ddsctl/ddsctl/internal/version"
 	"github.com/ddsctl/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/labs/code/origin"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/scenarios/curve"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -185,6 +186,10 @@ func (r *scenarioRuns) measure(ctx context.Context) error {
 		if workloads, err = lab.Bind(workloads); err != nil {
 			return err
 		}
+	}
+	workloads = origin.MoveTargets(workloads, running.Moved)
+	if err := running.CheckMove(ctx); err != nil {
+		return err
 	}
 	if err := simulate.MeasureServices(ctx, client, lab, workloads, m, func(service string) { ws.Say("measuring %s", service) }); err != nil {
 		return err

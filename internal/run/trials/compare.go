@@ -22,5 +22,34 @@ func Compare(ctx context.Context, ws *workspace.Workspace, up *workspace.Ensured
 ) ([]experiment.Table, error) {
 	s := newSeries(ws, up)
 	s.progress = report
+
+	switchTo := s.switchTo
+	s.switchTo = func(ctx context.Context, from, to string) error {
+		if err := switchTo(ctx, from, to); err != nil {
+			return err
+		}
+		return checkMove(ctx, ws, up.Lab.Name)
+	}
+	if err := checkMove(ctx, ws, up.Lab.Name); err != nil {
+		return nil, err
+	}
 	return s.run(ctx, experiments)
+}
+
+// checkMove is live.Lab.CheckMove for the design that is running.
+func checkMove(ctx context.Context, ws *workspace.Workspace, name string) error {
+	if len(ws.Sandbox.Moved()) == 0 {
+		return nil
+	}
+
+	running, err := ws.Find(ctx, name)
+	if err != nil {
+		return err
+	}
+	lab, err := ws.OpenLive(ctx, running)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = lab.Close() }()
+	return lab.CheckMove(ctx)
 }

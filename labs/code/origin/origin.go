@@ -15,6 +15,7 @@ import (
 	"slices"
 
 	"github.com/ddsctl/ddsctl/labs/code/labs"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"
 )
@@ -79,7 +80,9 @@ func openCopy(ctx context.Context, box sandbox.Sandbox, ref string, options labs
 		return nil, err
 	}
 	lab.Notes = append(lab.Notes, notes...)
-	moveAddresses(lab, box.Moved())
+	if lab.Format != nil {
+		lab.Format.Workloads = MoveTargets(lab.Format.Workloads, box.Moved())
+	}
 
 	if err := box.Close(lab.Project, AllowedHosts(lab)); err != nil {
 		return nil, err
@@ -87,20 +90,13 @@ func openCopy(ctx context.Context, box sandbox.Sandbox, ref string, options labs
 	return lab, nil
 }
 
-// moveAddresses changes the addresses in the parts of a lab that its Compose project does not contain.
-func moveAddresses(lab *labs.Lab, moved sandbox.Moved) {
-	if len(moved) == 0 {
-		return
+// MoveTargets returns workloads whose targets have the addresses of a copy.
+func MoveTargets(workloads []workload.Spec, moved sandbox.Moved) []workload.Spec {
+	workloads = slices.Clone(workloads)
+	for i, w := range workloads {
+		workloads[i].Target = moved.Each(w.Target)
 	}
-
-	for key, text := range lab.Contents {
-		lab.Contents[key] = []byte(moved.In(string(text)))
-	}
-	if lab.Format != nil {
-		for i, w := range lab.Format.Workloads {
-			lab.Format.Workloads[i].Target = moved.Each(w.Target)
-		}
-	}
+	return workloads
 }
 
 // AllowedHosts returns the hosts that a lab's lab.yaml allows its private copies to reach.

@@ -57,6 +57,7 @@ func Watch(ctx context.Context, lab Tapper, hide func(string) string) *observe.B
 type running struct {
 	seen           *observe.Buffer
 	healed, played time.Time
+	hasLeft        bool // to make way for the other side, so seen is a recording
 }
 
 // wasBusyUntil reports whether the machine can have delayed calls between the healing and a time.
@@ -83,9 +84,26 @@ type follower struct {
 	regular work.Pace // of the control
 }
 
+// WatchAlone records the calls of a control that has played a round, and whose copy has to go before the other side can
+// start. What FollowCalls will wait for is unknown until then, so the recording covers its longest wait.
+func (p Plan) WatchAlone(ctx context.Context, control Round) Round {
+	at := control.running
+	if at.seen == nil {
+		return control
+	}
+
+	until := at.played.Add(max(longestWait, p.patience()) + time.Second)
+	isOver := func(s telemetry.Snapshot) bool { return s.Time.After(until) }
+	if err := at.seen.Await(ctx, at.played, until.Add(expect.SettleLimit), isOver); err != nil {
+		control.Trial.Problem, control.Trial.Service = "its calls could not be watched: "+err.Error(), nil
+	}
+	control.running.hasLeft = true
+	return control
+}
+
 // FollowCalls completes a round that both sides have played, while their copies still run. It waits until each side has
-// made its calls again, or has had a fair time for that. The control comes first in each pair. The error is that of
-// ctx.
+// made its calls again, or has had a fair time for that. After WatchAlone, it replays the control's recording at the
+// pace of the other side. The control comes first in each pair. The error is that of ctx.
 func (p Plan) FollowCalls(ctx context.Context, earlier [2]Side, both [2]Round, tell func(string)) ([2]Round, error) {
 	if both[0].running.seen == nil || both[1].running.seen == nil {
 		return both, nil
@@ -125,7 +143,11 @@ func (p Plan) FollowCalls(ctx context.Context, earlier [2]Side, both [2]Round, t
 // look compares the sides as they were at a time.
 func (f *follower) look(now time.Time) {
 	for i, reader := range f.readers {
-		for _, s := range f.both[i].running.seen.Between(reader.End(), now) {
+		at, until := f.both[i].running, now
+		if at.hasLeft {
+			until = at.played.Add(now.Sub(f.both[1].running.played))
+		}
+		for _, s := range at.seen.Between(reader.End(), until) {
 			reader.Add(s)
 		}
 		f.both[i].use = reader.Use

@@ -57,14 +57,28 @@ func TestACallThatOnlyTheControlMakesAgainIsAHarm(t *testing.T) {
 	} {
 		control, dead := site(append(c.beside, c.dies)...), site(append(c.beside, c.dies.dying(everyRound...))...)
 
-		v, _ := gated(t, changing("web"), 1, control, dead)
-		assert.Regexp(t, `^worse: .* in 5 of 5 rounds`, wordsOf(v), name)
-		assert.Regexp(t, `^\[\w+ -> db.*: only the control resumed it in 5 of 5 rounds\]$`,
-			fmt.Sprint(v.Coverage.Unrecovered), name)
+		for _, ahead := range []time.Duration{0, 10 * time.Minute} { // at the same time, and in turn
+			first := control
+			first.ahead = ahead
 
-		v, _ = gated(t, changing("web"), 1, control, control)
-		assert.Equal(t, []any{"no harm", Min, "[]"}, []any{wordsOf(v), v.Rounds, fmt.Sprint(v.Coverage.Unrecovered)},
-			name)
+			v, _ := gated(t, changing("web"), 1, first, dead)
+			assert.Regexp(t, `^worse: .* in 5 of 5 rounds`, wordsOf(v), name, ahead)
+			assert.Regexp(t, `^\[\w+ -> db.*: only the control resumed it in 5 of 5 rounds\]$`,
+				fmt.Sprint(v.Coverage.Unrecovered), name, ahead)
+
+			v, _ = gated(t, changing("web"), 1, first, control)
+			assert.Equal(t, []any{"no harm", Min, "[]"},
+				[]any{wordsOf(v), v.Rounds, fmt.Sprint(v.Coverage.Unrecovered)}, name, ahead)
+		}
+	}
+}
+
+func TestAWorkerThatDiesInOneRoundDoesNotPassInTurnEither(t *testing.T) {
+	for _, a := range []activity{poll("worker", 5), {link: "web db", call: "SELECT jobs", every: 30, first: 18}} {
+		control := site(a)
+		control.ahead = 10 * time.Minute
+		v, _ := gated(t, changing("web"), 1, control, site(a.dying(3)))
+		assert.Equal(t, expect.Unknown, v.Passes, a.link)
 	}
 }
 

@@ -47,6 +47,8 @@ type activity struct {
 
 // project is one side. Its services are those of its activities, and more.
 type project struct {
+	ahead time.Duration // by which it plays each round before the other side
+
 	does      []activity
 	more      []string
 	dependsOn []string // as "FROM TO"
@@ -189,8 +191,14 @@ func (p project) played(round int, random *rand.Rand) Round {
 		}
 	}
 
-	r.Healthy.Trial.From, r.Trial.Began = second(healthyAt), second(faultAt)
-	r.running = running{observe.Recorded(p.snapshots(round, random)), second(healedAt), second(playedAt)}
+	seen := p.snapshots(round, random)
+	at := func(s float64) time.Time { return second(s).Add(-p.ahead) }
+	for i := range seen {
+		seen[i].Time = seen[i].Time.Add(-p.ahead)
+	}
+
+	r.Healthy.Trial.From, r.Trial.Began = at(healthyAt), at(faultAt)
+	r.running = running{seen: observe.Recorded(seen), healed: at(healedAt), played: at(playedAt)}
 	return r
 }
 
@@ -200,6 +208,9 @@ func gated(t *testing.T, p Plan, seed uint64, before, after project) (v Verdict,
 	random, sides := rand.New(rand.NewPCG(seed, 2)), [2]Side{{Label: "main"}, {Label: "tree"}}
 	for n := 1; !v.IsFinal; n++ {
 		played := [2]Round{before.played(n, random), after.played(n, random)}
+		if before.ahead > 0 {
+			played[0] = p.WatchAlone(t.Context(), played[0])
+		}
 		both, err := p.FollowCalls(t.Context(), sides, played, func(string) {})
 		require.NoError(t, err)
 
