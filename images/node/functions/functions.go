@@ -84,12 +84,39 @@ func New(o Options) (*Host, error) {
 	return h, nil
 }
 
-// starter returns the function that starts a process.
-func (h *Host) starter(f *function) func(context.Context) (pool.Worker, error) {
-	environment := slices.Clone(h.options.Environment)
+// Check starts and stops each function once, all at the same time. The error has the logs of those that do not load.
+// These starts are in no metric.
+func Check(ctx context.Context, o Options) error {
+	names := slices.Sorted(maps.Keys(o.Config.Functions))
+	failures := make([]error, len(names))
+	var checks sync.WaitGroup
+	for i, name := range names {
+		checks.Go(func() {
+			f, log := o.Config.Functions[name], ""
+			p, err := process.Start(ctx, process.Options{Command: f.Run, Environment: o.environmentOf(f),
+				Within: max(f.Start, time.Minute), Say: func(line string) { log += "\n" + line }})
+			if err != nil {
+				failures[i] = fmt.Errorf("the function %s does not load: %w%s", name, err, log)
+				return
+			}
+			p.Stop()
+		})
+	}
+	checks.Wait()
+	return errors.Join(failures...)
+}
+
+func (o Options) environmentOf(f Function) []string {
+	environment := slices.Clone(o.Environment)
 	for _, name := range slices.Sorted(maps.Keys(f.Environment)) {
 		environment = append(environment, name+"="+f.Environment[name])
 	}
+	return environment
+}
+
+// starter returns the function that starts a process.
+func (h *Host) starter(f *function) func(context.Context) (pool.Worker, error) {
+	environment := h.options.environmentOf(f.Function)
 	log := h.options.Log.With("function", f.name)
 	return func(ctx context.Context) (pool.Worker, error) {
 		began := time.Now()

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -22,6 +23,9 @@ func newFunctionsCommand(con *console.Console) *cobra.Command {
 			return nil, yamlerror.In(config, err)
 		}
 		o.Environment, o.Log = os.Environ(), logger(con)
+		if err := functions.Check(context.Background(), o); err != nil {
+			return nil, err
+		}
 		return functions.New(o)
 	})
 	flags := cmd.Flags()

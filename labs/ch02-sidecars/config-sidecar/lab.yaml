@@ -18,7 +18,12 @@ services:
       - http: {port: 8080, path: /config, body: "color"}
         within: 30s
     stats: {reader: prometheus, port: 8080}
-  config-manager: {kind: config-manager, role: sidecar, machine: app}
+  config-manager:
+    kind: config-manager
+    role: sidecar
+    machine: app
+    # It has no port. It logs this line once sidecar.py has loaded and sent its first request.
+    ready: [{log: "^connected to etcd"}]
 
 links:
   - {from: host, to: app, port: 8080, label: your browser}

@@ -95,6 +95,10 @@ func Start(ctx context.Context, o Options) (*Process, error) {
 	begin, cancel := context.WithTimeout(ctx, o.Within)
 	defer cancel()
 	if _, err := p.next(begin); err != nil {
+		select {
+		case <-p.ended: // it may log its error only after it has closed the pipe
+		case <-begin.Done():
+		}
 		p.kill()
 		p.Stop()
 		return nil, fmt.Errorf("start %s: it did not become ready: %w", o.Command[0], err)
