@@ -64,6 +64,11 @@ func Make(desired Desired, actual engine.State, options Options) (Plan, error) {
 	if err := m.checkPods(); err != nil {
 		return Plan{}, err
 	}
+	for _, s := range desired.Services {
+		if err := CheckReplicas(s.template.Service, s.Scale, desired.Pods); err != nil && m.selected[s.Name] {
+			return Plan{}, err
+		}
+	}
 	m.matchContainers()
 	if err := m.decideNetworks(); err != nil {
 		return Plan{}, err

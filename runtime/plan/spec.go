@@ -12,7 +12,6 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
-	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/extension"
 	"github.com/ddsctl/ddsctl/runtime/ready"
@@ -240,9 +239,8 @@ func (w *wanter) service(name string) (Service, error) {
 	config := w.spec.Project.Services[name]
 	config.Name = name
 	s := Service{Name: name, Scale: config.GetScale(), Restarts: restarts(config), Helper: config.Labels[engine.LabelHelper] != ""}
-	if config.ContainerName != "" && s.Scale > 1 {
-		return s, hint.Wrap(fmt.Errorf("container_name %q allows only one container, but scale is %d", config.ContainerName, s.Scale),
-			"remove container_name from the service")
+	if err := CheckReplicas(config, s.Scale, true); err != nil { // an export has no engine yet, so Make checks the rest
+		return s, err
 	}
 	s.Probes = slices.Clone(w.spec.Probes[name])
 	for _, probe := range s.Probes {
