@@ -34,7 +34,7 @@ type Request struct {
 	Source    Source
 	IfRunning Policy
 
-	AnyVariant    bool // for Adapt: a user's own project keeps the variant that it runs
+	AnyVariant    bool // for Adapt: a running lab keeps its variant and its nodes
 	NoWire        bool
 	NoClient      bool
 	NoWait        bool
@@ -62,6 +62,8 @@ type Request struct {
 	Helpers map[string]string
 	// OnImage, if set, also gets the progress of the images, one call at a time.
 	OnImage func(engine.ImageProgress)
+	// Loan, if set, can restore a lab that the policy Adapt changes. A running copy then stands for its original.
+	Loan *Loan
 	// Check, if set, sees the lab's files and its state in the engine, and can refuse before anything changes.
 	Check func(*labs.Lab, engine.State) error
 
@@ -93,7 +95,7 @@ type Ensured struct {
 	Files  *labs.Lab        // nil if a running lab was used as it is
 	Result lifecycle.Result // what changed
 	Notes  []string         // what became of its faults; Ensure has printed them
-	Kept   bool             // it is a user's own project, whose nodes were not updated to its files
+	Kept   bool             // its nodes were not updated to its files
 
 	// Building is how long it has taken to build and pull images.
 	Building time.Duration
@@ -154,6 +156,12 @@ func (ws *Workspace) Ensure(ctx context.Context, r Request) (*Ensured, error) {
 	}
 	e.started, e.hadData = !r.DryRun && len(before.Containers) == 0, len(before.Volumes) > 0
 	e.reached = e.Lab.Exists() && e.Lab.State.Ours()
+	if r.Loan != nil && r.IfRunning == Adapt && e.reached {
+		if err := r.Loan.note(e); err != nil {
+			return e, err
+		}
+		r.KeepFaults = !e.Kept // another variant may need a new traffic client
+	}
 	return e, r.adviseFreePorts(e.up(ctx, client, r), e.Lab.Name)
 }
 

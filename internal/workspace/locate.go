@@ -93,15 +93,26 @@ func (r *Request) locateToAdapt(ctx context.Context, existing []Lab) (found Lab,
 		}
 	}
 
-	if l, ok := r.startedBefore(ctx, existing); ok {
+	l, ok := r.startedBefore(ctx, existing)
+	if i := slices.IndexFunc(existing, r.borrows); i >= 0 {
+		l, ok = existing[i], true
+		r.Ref, r.Source.Trust = l.Ref(), r.Source.Trust || l.Asked().Trust
+	}
+	if ok {
 		r.inherit(l)
 		r.Source.FreePorts = l.Asked().FreePorts
-		if r.AnyVariant && !l.Disposable() {
+		if r.AnyVariant {
 			r.Source.Variant = l.Asked().Variant
 		}
 	}
 
 	return found, false, nil
+}
+
+// borrows reports whether a request for a lab of the catalogue means this run of that lab, or of a copy of it.
+func (r Request) borrows(l Lab) bool {
+	isMeant := l.Slug == r.Ref && l.Name == cmp.Or(r.Source.Name, r.Ref)
+	return r.Loan != nil && isMeant && l.Disposable() && !l.LostFiles()
 }
 
 // startedBefore returns the running or stopped lab that has the folder and the name of the requested one.
@@ -219,8 +230,13 @@ func (l Lab) startedElsewhere(ref string) error {
 		quote.Path(ref), l.Name)
 }
 
-// keepsNodes reports whether a request only uses a user's own project, whose nodes must then stay as they are.
+// keepsNodes reports whether a request only uses a running lab, whose nodes must then stay as they are.
 func (r Request) keepsNodes(project Lab, lab *labs.Lab) bool {
 	uses := r.IfRunning == Adapt || r.IfRunning == Reuse
-	return uses && len(project.Nodes()) > 0 && project.Asked().Variant == lab.Variant && !lab.Disposable()
+	if !uses || len(project.Nodes()) == 0 || project.Asked().Variant != lab.Variant {
+		return false
+	}
+
+	hasSameFiles := project.Source == lab.Source || project.startedIn(lab.Source)
+	return !lab.Disposable() || (r.AnyVariant && hasSameFiles)
 }

@@ -5,12 +5,16 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
 	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/diagnosis"
+	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/plan"
 )
 
 // scaled returns a copy of a project in which some services have other numbers of nodes.
@@ -28,6 +32,17 @@ func scaled(project *types.Project, counts map[string]int) *types.Project {
 	return &other
 }
 
+// CheckScale returns an error if services of a lab in this state cannot have these numbers of nodes.
+func (ws *Workspace) CheckScale(lab *labs.Lab, state engine.State, counts map[string]int) error {
+	err := lab.CheckScale(state.Replicas(), counts)
+	for _, name := range slices.Sorted(maps.Keys(counts)) {
+		if err == nil {
+			err = plan.CheckReplicas(lab.Project.Services[name], counts[name], ws.InCluster())
+		}
+	}
+	return err
+}
+
 // checkSize refuses a scale that the lab does not support, and warns if new nodes may not fit into the engine's memory.
 func (e *Ensured) checkSize(ctx context.Context, client Engine, r Request, project *types.Project) error {
 	running, wanted := e.Lab.State.Replicas(), map[string]int{}
@@ -38,7 +53,7 @@ func (e *Ensured) checkSize(ctx context.Context, client Engine, r Request, proje
 		maps.Copy(wanted, running)
 	}
 	if r.Scale != nil {
-		if err := e.Files.CheckScale(running, r.Scale); err != nil {
+		if err := e.ws.CheckScale(e.Files, e.Lab.State, r.Scale); err != nil {
 			return err
 		}
 		maps.Copy(wanted, r.Scale)

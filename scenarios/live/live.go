@@ -222,8 +222,11 @@ func (l *Lab) lockFaults(ctx context.Context) (func(), error) {
 
 // Close closes the handle's connections, and ends its reservation. Changes to the lab remain.
 func (l *Lab) Close() error {
-	l.end()
+	l.reservation.mu.Lock()
 	l.reservation.end()
+	l.reservation.mu.Unlock()
+
+	l.end()
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, client := range l.helpers {

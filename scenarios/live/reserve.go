@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/lock"
+	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
 
 // reservePatience is how long a trial waits for another one, which may just be ending.
@@ -20,12 +22,56 @@ type reservation struct {
 	mu     sync.Mutex
 	held   *lock.Lock
 	trials int
+
+	leased   *control.Client // the connection that has the lease on the traffic, or nil
+	endLease func(ctx context.Context, undo bool) error
 }
 
+// leaseTimeout limits the wait for a traffic client that may be paused.
+const leaseTimeout = 30 * time.Second
+
+// end releases the lab. Its traffic stays as it is. The caller holds r.mu.
 func (r *reservation) end() {
+	_ = r.settleTraffic(context.Background(), false) // otherwise the traffic client undoes the changes
+	_ = r.held.Release()                             // at the latest, it is released when the process ends
+}
+
+// settleTraffic ends the lease on the traffic, even if ctx has ended. The caller holds r.mu.
+func (r *reservation) settleTraffic(ctx context.Context, undo bool) error {
+	if r.leased == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), leaseTimeout)
+	defer cancel()
+
+	r.leased = nil
+	return r.endLease(ctx, undo)
+}
+
+// leaseTraffic makes sure that the changes to the traffic of a reserved lab do not outlast a killed process.
+func (l *Lab) leaseTraffic(ctx context.Context, connection *control.Client) (err error) {
+	r := &l.reservation
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	_ = r.held.Release() // at the latest, it is released when the process ends
+	if r.trials == 0 || r.leased == connection {
+		return nil
+	}
+	_ = r.settleTraffic(ctx, true) // that of a lost connection
+
+	if r.endLease, err = client.Dial(connection).Lease(ctx); err == nil {
+		r.leased = connection
+	}
+	return err
+}
+
+// ReturnTraffic undoes the changes to the traffic since the lab was reserved, even if ctx has ended.
+func (l *Lab) ReturnTraffic(ctx context.Context) error {
+	l.reservation.mu.Lock()
+	defer l.reservation.mu.Unlock()
+	if err := l.reservation.settleTraffic(ctx, true); err != nil {
+		return fmt.Errorf("restore the traffic of %s: %w", l.Project, err)
+	}
+	return nil
 }
 
 // Reserve implements trial.Guard.
@@ -53,7 +99,7 @@ func (l *Lab) Reserve(ctx context.Context) (release func(), err error) {
 		defer r.mu.Unlock()
 		r.trials--
 		if r.trials == 0 {
-			_ = r.held.Release() // at the latest, it is released when the process ends
+			r.end()
 		}
 	}), nil
 }

@@ -14,10 +14,13 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
 
-// Traffic returns a client that controls the lab's traffic.
+// Traffic returns a client that controls the lab's traffic. While the lab is reserved, its changes have a lease.
 func (l *Lab) Traffic(ctx context.Context) (*client.Client, error) {
 	connection, err := l.Client(ctx)
 	if err != nil {
+		return nil, err
+	}
+	if err := l.leaseTraffic(ctx, connection); err != nil {
 		return nil, err
 	}
 	return client.Dial(connection).Hiding(l.filter()), nil

@@ -46,7 +46,7 @@ type Scenario struct {
 	Summary string `json:"summary,omitempty" yaml:"summary,omitempty"`
 	// Lab is the lab for the scenario: the name of a lab in the catalogue, or a folder relative to this file.
 	Lab string `json:"lab" yaml:"lab" jsonschema:"required,minLength=1"`
-	// Variant is the variant of the lab. Default: the lab without a variant.
+	// Variant is the variant of the lab. Default: the one that is running, or else the lab without a variant.
 	Variant string `json:"variant,omitempty" yaml:"variant,omitempty"`
 	// Seed determines random choices: random targets, and the seeds of workloads without one. Default: 1.
 	Seed uint64 `json:"seed,omitempty" yaml:"seed,omitempty"`

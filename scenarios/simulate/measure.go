@@ -34,7 +34,6 @@ type MeasuringClient interface {
 	Start(ctx context.Context, specs ...workload.Spec) ([]client.Status, error)
 	Show(ctx context.Context, series bool) ([]client.Status, error)
 	Stop(ctx context.Context, names ...string) ([]client.Status, error)
-	Restore(ctx context.Context) error
 }
 
 // The requests to a service.
@@ -49,17 +48,15 @@ const (
 	name         = "measure"
 )
 
-// MeasureServices measures the services that the workloads reach, and writes the results into the model. The lab's own
-// traffic is stopped in the meantime. show is called with each service before it is measured.
-func MeasureServices(ctx context.Context, c MeasuringClient, lab *labs.Lab, workloads []workload.Spec, m *model.Model, show func(service string)) (err error) {
+// MeasureServices measures the services that the workloads reach, and writes the results into the model. It stops the
+// lab's traffic, which the caller must restore. show is called with each service before it is measured.
+func MeasureServices(
+	ctx context.Context, c MeasuringClient, lab *labs.Lab, workloads []workload.Spec, m *model.Model,
+	show func(service string),
+) error {
 	if _, err := c.Stop(ctx); err != nil {
 		return fmt.Errorf("stop the lab's traffic: %w", err)
 	}
-	defer func() {
-		if back := c.Restore(context.WithoutCancel(ctx)); back != nil && err == nil {
-			err = fmt.Errorf("restore the lab's traffic: %w", back)
-		}
-	}()
 	s := survey{client: c, lab: lab, model: m, show: show, medians: map[string]time.Duration{}}
 	for _, w := range workloads {
 		for _, target := range w.Target {

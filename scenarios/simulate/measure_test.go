@@ -45,11 +45,6 @@ func (l *lab) Stop(context.Context, ...string) ([]client.Status, error) {
 	return nil, nil
 }
 
-func (l *lab) Restore(context.Context) error {
-	l.calls = append(l.calls, "restore")
-	return nil
-}
-
 func TestServicesAreAskedStraight(t *testing.T) {
 	opened, err := labs.Open(t.Context(), "sharded-redis", labs.Options{})
 	require.NoError(t, err)
@@ -58,7 +53,7 @@ func TestServicesAreAskedStraight(t *testing.T) {
 	var shown []string
 	require.NoError(t, simulate.MeasureServices(t.Context(), l, opened, opened.Workloads(), m, func(s string) { shown = append(shown, s) }))
 	require.Equal(t, []string{"redis-1", "redis-2", "redis-3", "twemproxy"}, shown)
-	require.Equal(t, []string{"stop", "restore"}, l.calls)
+	require.Equal(t, []string{"stop"}, l.calls)
 	require.Empty(t, m.Assumptions())
 	require.NoError(t, m.Validate())
 
@@ -85,7 +80,6 @@ func TestAServiceThatDoesNotAnswerIsAnError(t *testing.T) {
 	l := &silent{}
 	err = simulate.MeasureServices(t.Context(), l, opened, opened.Workloads(), model.Of(opened), func(string) {})
 	require.ErrorContains(t, err, "measure redis-1: redis://redis-1:6379 answered no request")
-	require.Equal(t, []string{"stop", "restore"}, l.calls, "the lab has its traffic back")
 }
 
 // silent is a lab in which no service responds.

@@ -17,8 +17,10 @@ func newRunCommand(ws *workspace.Workspace) *cobra.Command {
 		Long: `Runs a scenario: heals active faults, runs the phases, heals again, and checks
 the expectations. The data and the report are saved in a new folder.
 
-A running lab is used as it is. Otherwise the scenario runs on a private copy of
-the lab and its data, which is removed afterwards unless you use --keep.
+A running lab is used as it is, unless the scenario names variants. It gets its
+variant, replicas and traffic back afterwards. If the lab is not running, the
+scenario runs on a private copy of the lab and its data, which is removed
+afterwards unless you use --keep.
 
 If you interrupt the run (Ctrl-C), its faults are healed and the report covers
 the time until then.

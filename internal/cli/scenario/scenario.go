@@ -34,7 +34,18 @@ you can open in a browser.`+command.WhichTest,
 		newReportCommand(ws.Console),
 		newLintCommand(ws),
 		newSchemaCommand(ws.Console),
+		newStandByCommand(ws),
 	)
+}
+
+func newStandByCommand(ws *workspace.Workspace) *cobra.Command {
+	return &cobra.Command{
+		Use:    "stand-by PROJECT",
+		Short:  "Restore a lab's variant and replicas if its scenario is killed",
+		Hidden: true,
+		Args:   command.Positional(cobra.ExactArgs(1)),
+		RunE:   func(cmd *cobra.Command, args []string) error { return ws.StandBy(cmd.Context(), args[0]) },
+	}
 }
 
 // scenarioEntry is a scenario in the JSON output of `ddsctl scenario list`. It must stay compatible.

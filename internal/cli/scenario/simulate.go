@@ -66,7 +66,8 @@ service that the scenario's traffic passes through: first one request at a time,
 then many at once. The lab's own traffic is paused meanwhile.
 
 The model is written to SCENARIO` + model.Ending + ` next to the scenario's file, or in
-the working directory for a built-in scenario. If the lab is not running,
+the working directory for a built-in scenario. An existing model gets the new
+times, and keeps its other values and its comments. If the lab is not running,
 a private copy is started, and removed afterwards unless you use --keep.`,
 		Example: `  ddsctl scenario measure shard-loss
   ddsctl scenario measure ./tests/loss.yaml --keep`,

@@ -42,7 +42,7 @@ func (r *scenarioRuns) bind(lab *labs.Lab) error {
 	return err
 }
 
-// checkModelFile refuses to write a model over a file of the lab, or over the rows of the scenario.
+// checkModelFile refuses to write a model over a file of the lab, the rows of the scenario, or another model.
 func (r *scenarioRuns) checkModelFile(lab *labs.Lab) error {
 	inputs := lab.InputFiles()
 	for _, spec := range r.found.Scenario.Workloads {
@@ -51,7 +51,11 @@ func (r *scenarioRuns) checkModelFile(lab *labs.Lab) error {
 			inputs = append(inputs, beside, filepath.Join(lab.Source, spec.CSV))
 		}
 	}
-	return overwrite.Check("--out", r.modelFile, inputs...)
+	if err := overwrite.Check("--out", r.modelFile, inputs...); err != nil {
+		return err
+	}
+	_, err := r.modelToUpdate(lab)
+	return err
 }
 
 // bindAttached is bind for a project that ddsctl did not start.

@@ -4,12 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/console/overwrite"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/hint"
@@ -63,10 +65,7 @@ func (e *EditedModel) For(con *console.Console, lab *labs.Lab) (*model.Model, er
 		return model.Of(lab), nil
 	}
 
-	design := "the lab without a variant"
-	if lab.Variant != "" {
-		design = "the variant " + lab.Variant
-	}
+	design := designOf(lab.Variant)
 	m, notes := e.edited.ApplyTo(model.Of(lab), e.base)
 	for _, note := range notes {
 		con.Warn(fmt.Sprintf("with %s, %s %s", e.file, design, note))
@@ -84,6 +83,55 @@ func modelFile(found library.Found) string {
 		return found.Name + model.Ending
 	}
 	return strings.TrimSuffix(found.File, filepath.Ext(found.File)) + model.Ending
+}
+
+// modelToUpdate returns the text of the model that Measure is about to write, or nil if there is none yet. It returns
+// an error if the file is not a model of this design, because it may have edits.
+func (r *scenarioRuns) modelToUpdate(lab *labs.Lab) ([]byte, error) {
+	if info, err := os.Stat(r.modelFile); err != nil || !info.Mode().IsRegular() || info.Size() == 0 {
+		return nil, nil
+	}
+	text, err := userfile.Read(r.modelFile, userfile.Text)
+	var m *model.Model
+	if err == nil {
+		m, err = model.Decode(r.modelFile, text)
+	}
+
+	switch {
+	case err != nil:
+	case m.Lab != lab.Slug:
+		err = fmt.Errorf("it is a model of the lab %s, not of %s", m.Lab, lab.Slug)
+	case m.Variant != nil && *m.Variant != lab.Variant:
+		err = fmt.Errorf("it describes %s, but %s would be measured", designOf(*m.Variant), designOf(lab.Variant))
+	default:
+		return text, nil
+	}
+	return nil, r.cannotUpdate(err)
+}
+
+func (r *scenarioRuns) cannotUpdate(cause error) error {
+	return hint.Wrap(fmt.Errorf("cannot add the times to %s: %w", r.modelFile, cause),
+		"correct or remove that file, or write a new model with --out FILE")
+}
+
+// saveModel writes a measured model, or adds its times to the existing file.
+func (r *scenarioRuns) saveModel(lab *labs.Lab, m *model.Model) error {
+	text, err := r.modelToUpdate(lab)
+	if err != nil {
+		return err
+	}
+	if text == nil {
+		return overwrite.Replace(r.modelFile, 0o644, m.Encode)
+	}
+
+	if text, err = m.Update(r.modelFile, text); err != nil {
+		return r.cannotUpdate(err)
+	}
+	r.ws.Say("updating the times in %s; its other values and its comments stay", r.modelFile)
+	return overwrite.Replace(r.modelFile, 0o644, func(w io.Writer) error {
+		_, err := w.Write(text)
+		return err
+	})
 }
 
 // readModel reads the model in a file, or else the scenario's default one. It returns nil if there is neither.

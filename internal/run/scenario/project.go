@@ -2,27 +2,19 @@ package scenario
 
 import (
 	"context"
-	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/scenarios/live"
 	"github.com/ddsctl/ddsctl/scenarios/script"
 )
 
-// restoreTimeout limits how long it takes to undo what a scenario has changed in a user's own project.
-const restoreTimeout = 2 * time.Minute
-
-// ownProject is a user's own project that existed before the runs, and is left as it was.
-type ownProject struct {
-	before   workspace.Lab
-	replicas map[string]int // by service, at the start of the current run
-	switched bool           // a run has needed another variant
-}
+// scaleBackTimeout limits how long it takes to undo the scale steps of a run.
+const scaleBackTimeout = 2 * time.Minute
 
 // withLab calls play once the runs know their lab: a running one, or else a private copy. Afterwards it undoes what the
 // runs have done to the lab.
@@ -57,6 +49,7 @@ func (r *scenarioRuns) named(ctx context.Context) (workspace.Request, error) {
 	request := workspace.Request{Ref: r.found.Lab(), Source: r.source(script.Compare{}), IfRunning: workspace.Adapt}
 	request.Source.Name = r.options.Name
 	request.AnyVariant = !namesVariant(r.found.Scenario)
+	request.Loan = &workspace.Loan{Scales: len(scaleSteps(r.found.Scenario)) > 0}
 	if r.ws.Named == "" {
 		return request, nil
 	}
@@ -84,72 +77,66 @@ func namesVariant(s *script.Scenario) bool {
 	return s.Variant != "" || slices.ContainsFunc(s.Compare, func(c script.Compare) bool { return c.Variant != "" })
 }
 
-// remember notes what Ensure has done, so that end can undo it, and tells the user which files the run is about.
+func scaleSteps(s *script.Scenario) (all []map[string]int) {
+	for _, phase := range s.Phases {
+		for _, step := range phase.Steps {
+			if step.Scale != nil {
+				all = append(all, step.Scale)
+			}
+		}
+	}
+	return all
+}
+
+// remember notes what Ensure has done, so that it can be undone, and tells the user which design the run tests.
 func (r *scenarioRuns) remember(ctx context.Context, up *workspace.Ensured, failure error) {
 	if up.Started() {
 		r.started = up
 	}
-	if r.started != nil || !up.Reached() {
+	if r.started != nil || !up.Reached() || failure != nil {
 		return
 	}
-	if failure == nil {
-		up.SayReplacedCopy()
+
+	name, first := up.Lab.Name, r.replicas == nil
+	r.replicas = up.Lab.State.Replicas()
+	if !up.Kept || !first {
+		return
 	}
+
 	if up.Files.Disposable() {
-		return
+		r.ws.Say("note: the scenario tests %s as it is running: %s, with the files in %s",
+			name, designOf(up.Files.Variant), placeOf(up.Files))
 	}
-
-	first := r.project == nil
-	if first {
-		r.project = &ownProject{before: up.Before}
-	}
-	r.project.replicas = up.Lab.State.Replicas()
-
-	switch name := up.Lab.Name; {
-	case !up.Kept && !r.project.switched:
-		r.project.switched = true
-		r.ws.Say("note: the scenario switches the variant of %s, and switches back at its end", name)
-	case up.Kept && first && failure == nil:
-		if services := r.ws.Outdated(ctx, up.Lab); len(services) > 0 {
-			r.ws.Say("note: %s is used as it is running, although its files differ for %s; "+
-				"`ddsctl lab apply %[1]s` applies them", name, strings.Join(services, ", "))
-		}
+	if services := r.ws.Outdated(ctx, up.Lab); len(services) > 0 {
+		r.ws.Say("note: %s is used as it is running, although its files differ for %s; "+
+			"`ddsctl lab apply %[1]s` applies them", name, strings.Join(services, ", "))
 	}
 }
 
-// scaleBack undoes the scale steps of a run in a user's own project, even if ctx has ended.
+// scaleBack undoes the scale steps of a run in a lab that existed before, even if ctx has ended.
 func (r *scenarioRuns) scaleBack(ctx context.Context, lab *live.Lab) {
-	if r.project == nil {
-		return
-	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), restoreTimeout)
-	defer cancel()
-
 	counts := map[string]int{}
-	for _, phase := range r.found.Scenario.Phases {
-		for _, step := range phase.Steps {
-			for service := range step.Scale {
-				counts[service] = r.project.replicas[service]
-			}
+	for _, step := range scaleSteps(r.found.Scenario) {
+		for service := range step {
+			counts[service] = r.replicas[service]
 		}
 	}
-	if len(counts) == 0 {
+	if r.replicas == nil || len(counts) == 0 {
 		return
 	}
 
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), scaleBackTimeout)
+	defer cancel()
 	if err := lab.Scale(ctx, counts); err != nil {
 		r.ws.Warn("restore the number of nodes: " + err.Error())
 	}
 }
 
-// end removes a lab that was started for the runs, or restores a user's own project.
+// end removes a lab that was started for the runs, or restores one that existed before.
 func (r *scenarioRuns) end(ctx context.Context) {
-	var err error
-	switch {
-	case r.started != nil && !r.options.Keep:
+	err := r.lab.Loan.End(ctx, r.ws)
+	if r.started != nil && !r.options.Keep {
 		err = r.started.Cleanup(ctx)
-	case r.project != nil:
-		err = r.project.restore(ctx, r.ws)
 	}
 
 	if err != nil {
@@ -157,30 +144,16 @@ func (r *scenarioRuns) end(ctx context.Context) {
 	}
 }
 
-// restore gives the project its variant and its number of nodes back, and stops traffic that it was started without. It
-// does so even if ctx has ended.
-func (p *ownProject) restore(ctx context.Context, ws *workspace.Workspace) error {
-	request := p.before.Again()
-	if !p.switched && !request.Source.NoTraffic {
-		return nil
+func designOf(variant string) string {
+	if variant == "" {
+		return "the lab without a variant"
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), restoreTimeout)
-	defer cancel()
+	return "the variant " + variant
+}
 
-	request.IfRunning, request.Quiet = workspace.Adapt, true
-	up, err := ws.Ensure(ctx, request)
-	if err == nil && p.switched {
-		request.Scale = p.before.State.Replicas()
-		maps.DeleteFunc(request.Scale, func(service string, _ int) bool {
-			_, declared := up.Files.Project.Services[service]
-			return !declared
-		})
-		request.IfRunning = workspace.Update
-		_, err = ws.Ensure(ctx, request)
+func placeOf(lab *labs.Lab) string {
+	if lab.Source == labs.SourceCatalogue {
+		return "the catalogue"
 	}
-	if err != nil {
-		return fmt.Errorf("restore %s after the scenario: %w", p.before.Name, err)
-	}
-
-	return ws.RemoveVariantImages(ctx, p.before.Name)
+	return lab.Source
 }

@@ -99,7 +99,11 @@ func (r *scenarioRuns) table() {
 		if len(r.records) > 1 {
 			title = fmt.Sprintf("%d. %s", i+1, title)
 		}
-		ws.Tell("\n%s: %s (seed %d, %.0f s)", title, ws.Verdict(run.Verdict), run.Seed, run.Duration().Seconds())
+		about := fmt.Sprintf("seed %d, %.0f s", run.Seed, run.Duration().Seconds())
+		if run.Variant != "" {
+			about = "variant " + run.Variant + ", " + about
+		}
+		ws.Tell("\n%s: %s (%s)", title, ws.Verdict(run.Verdict), about)
 		for _, e := range run.Expectations {
 			if e.Verdict == expect.Holds { // a value close to its limit may fail next time
 				ws.Tell("  %s  %s (measured %s)", ws.Mark(e.Verdict), e.Text, e.Measured)

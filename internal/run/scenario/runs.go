@@ -4,6 +4,7 @@ package scenario
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -73,13 +74,13 @@ type scenarioRuns struct {
 	modelFile string // that Measure will write, or ""
 	store     record.Store
 
-	lab     workspace.Request  // see withLab
-	started *workspace.Ensured // the lab, if it was started for the runs
-	project *ownProject        // the user's own project, if it existed before the runs
-	traffic []workload.Spec    // of the last run
-	refused egress.Refusals    // until the end of the last run
-	records []record.Record
-	folders []record.Folder
+	lab      workspace.Request  // see withLab
+	started  *workspace.Ensured // the lab, if it was started for the runs
+	replicas map[string]int     // by service, at the start of the current run in a lab that existed before
+	traffic  []workload.Spec    // of the last run
+	refused  egress.Refusals    // until the end of the last run
+	records  []record.Record
+	folders  []record.Folder
 }
 
 // round runs each entry once and gives each a report that compares them.
@@ -110,20 +111,18 @@ func (r *scenarioRuns) one(ctx context.Context, entry script.Compare, earlier []
 		return err
 	}
 	defer func() { _ = lab.Close() }()
-	if _, err := lab.Reserve(ctx); err != nil { // until Close, so that it also covers restoring the lab
-		return err
-	}
 
 	folder, err := r.store.Create(r.found.Name, time.Now())
 	if err != nil {
 		return err
 	}
-	used, err := borrow(ctx, lab, r.found.Scenario)
+	users, err := usersTraffic(ctx, lab, r.found.Scenario)
 	if err != nil {
 		return err
 	}
-	if used.used {
-		r.traffic = Specs(used.started)
+	var used play.Lab = lab
+	if len(users) > 0 {
+		used, r.traffic = withUsersTraffic{lab}, users
 	}
 	show := newTimeline(r.ws, r.found.Scenario)
 	run, err := play.Run(ctx, used, r.found.Scenario, play.Options{
@@ -132,7 +131,7 @@ func (r *scenarioRuns) one(ctx context.Context, entry script.Compare, earlier []
 		Check: lab.CheckMove,
 	})
 	show.close()
-	if err := used.giveBack(ctx); err != nil {
+	if err := lab.ReturnTraffic(ctx); err != nil {
 		r.ws.Warn(err.Error())
 	}
 	r.scaleBack(ctx, lab)
@@ -142,6 +141,9 @@ func (r *scenarioRuns) one(ctx context.Context, entry script.Compare, earlier []
 		return fmt.Errorf("scenario %s: %w", r.found.Name, err)
 	}
 	run.Command, run.Script = r.command(run.Seed), string(r.found.Text)
+	if lab.Definition != nil {
+		run.Variant = lab.Definition.Variant
+	}
 	run.SetTraffic(r.traffic)
 	compareWith(&run, entry, earlier)
 	if r.found.File != "" { // the library has no secrets
@@ -171,7 +173,8 @@ func (r *scenarioRuns) command(seed uint64) string {
 	return fmt.Sprintf("ddsctl scenario run %s --seed %d", quote.Path(name), seed)
 }
 
-// up starts the scenario's lab in the required variant, or uses the one that is running in that variant.
+// up starts the scenario's lab in the required variant, or uses the one that is running. The lab is reserved until it
+// is closed.
 func (r *scenarioRuns) up(ctx context.Context, entry script.Compare) (*live.Lab, error) {
 	request := r.request(entry)
 	r.traffic = r.found.Scenario.Workloads
@@ -189,7 +192,15 @@ func (r *scenarioRuns) up(ctx context.Context, entry script.Compare) (*live.Lab,
 		if own, err := lab.Bind(r.traffic); err == nil && r.found.Scenario.Workloads == nil { // Ensure reports the error
 			r.traffic = own
 		}
-		return r.found.Scenario.Check(settingOf(lab, state), entry)
+		if err := r.found.Scenario.Check(settingOf(lab, state), entry); err != nil {
+			return err
+		}
+		for _, counts := range scaleSteps(r.found.Scenario) {
+			if err := r.ws.CheckScale(lab, state, counts); err != nil {
+				return fmt.Errorf("scenario %s: %w", r.found.Name, err)
+			}
+		}
+		return nil
 	}
 	up, err := r.ws.Ensure(ctx, request)
 	r.remember(ctx, up, err)
@@ -203,7 +214,14 @@ func (r *scenarioRuns) up(ctx context.Context, entry script.Compare) (*live.Lab,
 	if up.Lab.HasRealData() {
 		workspace.SaySending(r.ws.Console, up.Lab.Name, r.found.Scenario.Workloads...)
 	}
-	return r.ws.OpenLive(ctx, up.Lab)
+	lab, err := r.ws.OpenLive(ctx, up.Lab)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := lab.Reserve(ctx); err != nil {
+		return nil, errors.Join(err, lab.Close())
+	}
+	return lab, nil
 }
 
 // source returns how to read the lab for an entry.

@@ -3,6 +3,7 @@ package scenario
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"strconv"
@@ -191,13 +192,14 @@ func (r *scenarioRuns) measure(ctx context.Context) error {
 	if err := running.CheckMove(ctx); err != nil {
 		return err
 	}
-	if err := simulate.MeasureServices(ctx, client, lab, workloads, m, func(service string) { ws.Say("measuring %s", service) }); err != nil {
+	err = simulate.MeasureServices(ctx, client, lab, workloads, m, func(name string) { ws.Say("measuring %s", name) })
+	if err := errors.Join(err, running.ReturnTraffic(ctx)); err != nil {
 		return err
 	}
 	e := Environment(ctx, ws)
 	m.Measured = fmt.Sprintf("%s on %s/%s, kernel %s, %d CPUs", time.Now().Format(time.DateOnly), e.OS, e.Arch, e.Kernel, e.CPUs)
-	if err := overwrite.Replace(r.modelFile, 0o644, m.Encode); err != nil {
-		return fmt.Errorf("write the model: %w", err)
+	if err := r.saveModel(lab, m); err != nil {
+		return err
 	}
 	_, err = fmt.Fprintln(ws.Stdout, r.modelFile)
 	return err

@@ -4,9 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"reflect"
 	"slices"
-	"time"
 
 	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/runtime/helper"
@@ -46,64 +44,18 @@ func Specs(all []client.Status) []workload.Spec {
 	return specs
 }
 
-// borrowed is a lab whose user may have started workloads. They run again after a scenario.
-type borrowed struct {
-	*live.Lab
-	started []client.Status // by the user
-	// used is true if they are the scenario's traffic, because neither it nor the lab has any.
-	used bool
-}
-
-// borrow notes the workloads that the user has started.
-func borrow(ctx context.Context, lab *live.Lab, s *script.Scenario) (borrowed, error) {
-	b := borrowed{Lab: lab}
+// usersTraffic returns the workloads that the user has started, if they are the scenario's traffic because neither the
+// scenario nor the lab has any.
+func usersTraffic(ctx context.Context, lab *live.Lab, s *script.Scenario) ([]workload.Spec, error) {
 	all, err := Workloads(ctx, lab)
-	if errors.Is(err, helper.ErrAbsent) {
-		return b, nil
+	if errors.Is(err, helper.ErrAbsent) || s.Workloads != nil || slices.ContainsFunc(all, automatic) {
+		return nil, nil
 	}
-	for _, status := range all {
-		if !automatic(status) && (Sending(status) || status.State == traffic.Paused) {
-			b.started = append(b.started, status)
-		}
-	}
-	b.used = s.Workloads == nil && len(b.started) > 0 && !slices.ContainsFunc(all, automatic)
-	return b, err
+	isOver := func(s client.Status) bool { return !Sending(s) && s.State != traffic.Paused }
+	return Specs(slices.DeleteFunc(all, isOver)), err
 }
 
-// RestoreTraffic restores the traffic that a scenario without workloads expects.
-func (b borrowed) RestoreTraffic(ctx context.Context) error {
-	if b.used {
-		return b.giveBack(ctx)
-	}
-	return b.Lab.RestoreTraffic(ctx)
-}
+// withUsersTraffic is a lab whose normal traffic is that of usersTraffic.
+type withUsersTraffic struct{ *live.Lab }
 
-// giveBack starts the user's workloads again, unless they still run as before. It does so even if ctx has ended.
-func (b borrowed) giveBack(ctx context.Context) error {
-	const timeout = 30 * time.Second
-	if len(b.started) == 0 {
-		return nil
-	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), timeout)
-	defer cancel()
-	now, err := Workloads(ctx, b.Lab)
-	for _, was := range b.started {
-		paused := was.State == traffic.Paused
-		unchanged := func(s client.Status) bool {
-			return reflect.DeepEqual(s.Workload, was.Workload) &&
-				(paused && s.State == traffic.Paused || !paused && Sending(s))
-		}
-		if slices.ContainsFunc(now, unchanged) {
-			continue
-		}
-		failed := b.StartTraffic(ctx, was.Workload)
-		if failed == nil && paused {
-			failed = b.SetTraffic(ctx, was.Workload.Name, workload.Change{Pause: &paused})
-		}
-		err = errors.Join(err, failed)
-	}
-	if err != nil {
-		return fmt.Errorf("restart the workloads that ran before the scenario: %w", err)
-	}
-	return nil
-}
+func (l withUsersTraffic) RestoreTraffic(ctx context.Context) error { return l.ReturnTraffic(ctx) }

@@ -23,6 +23,8 @@ func (r *Role) Handlers() control.Handlers {
 		MethodShow:              control.Func(r.show),
 		MethodMeasure:           control.Func(r.measure),
 		MethodRestore:           control.Func(r.restore),
+		methodLease:             control.Stream(r.lease),
+		methodEndLease:          control.Func(r.endLease),
 		methodRevision:          control.Func(r.readRevision),
 		methodSendNext:          control.Func(r.sendNext),
 		methodProbeNext:         control.Func(r.probeNext),
@@ -162,9 +164,7 @@ func (r *Role) set(_ context.Context, ask SetAsk) ([]Status, error) {
 }
 
 func (r *Role) show(_ context.Context, ask ShowAsk) ([]packedStatus, error) {
-	r.mu.Lock()
-	names := slices.Collect(maps.Keys(r.running))
-	r.mu.Unlock()
+	names := slices.Collect(maps.Keys(r.all()))
 	for name := range r.declared() {
 		if !slices.Contains(names, name) {
 			names = append(names, name)

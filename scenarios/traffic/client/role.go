@@ -46,6 +46,10 @@ type Role struct {
 	rows    rowFiles
 	// revision counts the changes that commands have made to workloads, starting from the time of New.
 	revision atomic.Int64
+	begun    chan struct{} // closed once Run has started the lab's own workloads
+
+	leasing sync.Mutex
+	leased  *checkpoint // nil without a lease
 
 	mu      sync.Mutex
 	context context.Context // the context of Run; nil before it
@@ -58,6 +62,7 @@ type Role struct {
 type started struct {
 	run     *traffic.Run
 	pending []telemetry.Traffic // windows that have not been sent yet
+	halted  atomic.Bool         // it was stopped before its end
 }
 
 // New returns a Role. It returns an error if a workload is invalid or if two have the same name.
@@ -73,6 +78,7 @@ func New(options Options) (*Role, error) {
 		return nil, err
 	}
 	r := &Role{options: options, running: map[string]*started{}, readers: map[*reader]bool{}}
+	r.begun = make(chan struct{})
 	r.own.Store(&own)
 	r.revision.Store(time.Now().UnixMilli())
 	return r, nil
@@ -104,6 +110,7 @@ func (r *Role) Run(ctx context.Context) error {
 	r.context = ctx
 	r.mu.Unlock()
 	r.startOwn()
+	close(r.begun)
 	tick := time.NewTicker(r.options.Window)
 	defer tick.Stop()
 	for {
@@ -200,7 +207,8 @@ func (r *Role) halt(name string) {
 	r.mu.Lock()
 	s := r.running[name]
 	r.mu.Unlock()
-	if s != nil {
+	if s != nil && !over(s.run) {
+		s.halted.Store(true)
 		s.run.Stop()
 		<-s.run.Done()
 	}
