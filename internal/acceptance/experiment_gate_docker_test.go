@@ -23,7 +23,10 @@ func (e engineer) evidence(pattern string) (texts []string) {
 	require.NoError(e.t, err)
 	var files []string
 	for _, run := range runs {
-		if _, err := os.Readlink(run); err == nil { // it leads to the latest run
+		if latest, err := os.Readlink(run); err == nil {
+			if strings.HasSuffix(pattern, ".log") {
+				run = filepath.Join(run, "..", "..", "logs", latest)
+			}
 			found, _ := filepath.Glob(filepath.Join(run, pattern))
 			files = append(files, found...)
 		}

@@ -3,6 +3,7 @@
 package acceptance
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -35,7 +36,7 @@ func TestNothingThatExploreWritesHasTheProjectsPassword(t *testing.T) {
 	e, shared := engineerWith(t, "gateway", "gateway"), t.TempDir()
 
 	out, said, code := e.try("explore", e.dir, "--only", "kill db", "--hold", "3s", "-o", "junit",
-		"--html", filepath.Join(shared, "page.html"), "--save", shared)
+		"--html", filepath.Join(shared, "page.html"), "--save", shared, "--show-logs")
 	require.Equal(t, exit.Done, code, said)
 
 	written := textsIn(t, shared)
@@ -43,6 +44,30 @@ func TestNothingThatExploreWritesHasTheProjectsPassword(t *testing.T) {
 		require.Contains(t, report, "cannot reach shop:xxxxx@tcp(db:8000)/shop with xxxxx")
 	}
 	require.NotContains(t, out+said+written, gatewayPassword)
+}
+
+func TestAReportHasNoPasswordFromAMountedFileOrARow(t *testing.T) {
+	e, shared := engineerWith(t, "mounted", "mounted-passwords"), t.TempDir()
+	rows := []byte("user,password\n")
+	for i := 1; i <= 10_002; i++ {
+		rows = fmt.Appendf(rows, "u%d,Row-%05d-walrus\n", i, i)
+	}
+	e.commit("users.csv", string(rows))
+	require.NoError(t, os.Chmod(e.dir, 0o755)) // it is mounted
+
+	explore := func(flags ...string) string {
+		out, said, code := e.try(append([]string{"explore", e.dir, "--only", "kill db", "--hold", "3s",
+			"--html", filepath.Join(shared, "report.html")}, flags...)...)
+		require.Equal(t, exit.Done, code, said)
+		return out + said + textsIn(t, shared)
+	}
+
+	private := explore()
+	require.Contains(t, private, "status 500")
+	require.Contains(t, private, "The log is in ")
+	require.NotRegexp(t, "plum|heron|otter|lemur|walrus", private)
+
+	require.Contains(t, explore("--show-logs"), "config xxxxx u10000,xxxxx u10001,xxxxx")
 }
 
 func TestAnExperimentDescribesAResponseAndDoesNotQuoteIt(t *testing.T) {

@@ -24,6 +24,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/cli/tap"
 	"github.com/ddsctl/ddsctl/internal/cli/traffic"
 	"github.com/ddsctl/ddsctl/internal/workspace"
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/lazyre"
 )
 
@@ -92,6 +93,8 @@ func globalFlags(root *cobra.Command, ws *workspace.Workspace) {
 		", DOCKER_HOST, the Docker context, or the usual sockets); with --runtime kubernetes, a context of the kubeconfig")
 	flags.Lookup("runtime").DefValue, flags.Lookup("host").DefValue = "", "" // the texts describe the defaults
 	flags.BoolVar(&ws.NoColor, "no-color", ws.NoColor, "disable colours (NO_COLOR does the same)")
+	flags.BoolVar(&ws.ShowLogs, "show-logs", ws.ShowLogs,
+		"quote what your own project's services print in reports and errors ("+labs.ShowLogsVariable+"=1 does the same)")
 	flags.Bool(debugFlag, false, "write a log for a bug report, with the engine's calls and without secrets")
 	_ = root.RegisterFlagCompletionFunc("runtime",
 		cobra.FixedCompletions([]string{workspace.RuntimeDocker, workspace.RuntimeKubernetes}, cobra.ShellCompDirectiveNoFileComp))

@@ -11,6 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/redact"
 )
 
 // Report prints err and its hint to stderr, and returns the exit code. Errors are printed nowhere else.
@@ -29,11 +30,13 @@ func (c *Console) Report(ctx context.Context, err error) int {
 		label = lipgloss.NewStyle().Foreground(lipgloss.Red).Bold(true).Render(label)
 		arrow = lipgloss.NewStyle().Foreground(lipgloss.Cyan).Render(arrow)
 	}
+	text := err.Error()
 	if ctx.Err() != nil {
-		_, _ = fmt.Fprintf(c.Stderr, "%s interrupted\n", label)
-	} else {
-		_, _ = fmt.Fprintf(c.Stderr, "%s %s\n", label, strings.TrimSpace(output.Plain(err.Error())))
+		text = "interrupted"
+	} else if _, isTerminal := Terminal(c.Stderr); isTerminal {
+		text = redact.Reveal(err)
 	}
+	_, _ = fmt.Fprintf(c.Stderr, "%s %s\n", label, strings.TrimSpace(output.Plain(text)))
 	if next := hint.Of(err); next != "" {
 		_, _ = fmt.Fprintf(c.Stderr, "%s  %s\n", arrow, strings.ReplaceAll(output.Plain(next), "\n", "\n       "))
 	}

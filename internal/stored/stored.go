@@ -37,3 +37,6 @@ func NewName(text string, at time.Time) string {
 
 	return Name(words + at.Format(" 20060102-150405 ") + strings.ToLower(rand.Text()[:6]))
 }
+
+// NewLog returns a path in Logs that no other log has.
+func NewLog(subject string) string { return filepath.Join(Logs(), NewName(subject, time.Now())+".log") }

@@ -73,6 +73,7 @@ func Records(ctx context.Context) ([]Record, error) {
 	}
 	add(Evidence, entries(Experiments(), "*", fs.ModeDir), evidenceName, latestEvidence())
 	add(Log, entries(Logs(), "*", 0), logName, nil)
+	add(Log, entries(Logs(), "*", fs.ModeDir), evidenceName, latestEvidence())
 	add(Log, slices.DeleteFunc(entries(os.TempDir(), DebugLogs, 0), isAnothers), logName, nil)
 	return all, ctx.Err()
 }

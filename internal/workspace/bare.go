@@ -39,6 +39,7 @@ func (ws *Workspace) WithBareNodes(ctx context.Context, r Request, names []strin
 	if err != nil {
 		return UnreadableError{err}
 	}
+	lab.ShowLogs = ws.ShowLogs
 	nodes, err := bare.New(containers, lab.Spec(), bareLifetime)
 	if err != nil {
 		return UnreadableError{err}

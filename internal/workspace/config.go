@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"os"
 
+	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/runtime/owner"
 	"github.com/ddsctl/ddsctl/runtime/sandbox"
 )
@@ -33,6 +34,8 @@ type Config struct {
 	Host       string // address of the engine, or a context of the kubeconfig; "" means the engine's own default
 	DefaultLab string // name of the lab to use if several are running and the command names none
 
+	ShowLogs bool // see labs.Lab.ShowLogs
+
 	Sandbox sandbox.Sandbox // see InSandbox
 }
 
@@ -42,6 +45,7 @@ func ConfigFromEnv() Config {
 		Runtime:    cmp.Or(os.Getenv(RuntimeVariable), RuntimeDocker),
 		Host:       os.Getenv(HostVariable),
 		DefaultLab: os.Getenv(LabVariable),
+		ShowLogs:   labs.ShowLogsFromEnv(),
 		Sandbox:    sandbox.Sandbox(os.Getenv(sandboxVariable)),
 	}
 }
@@ -58,6 +62,9 @@ func (c Config) InCluster() bool { return c.Runtime == RuntimeKubernetes }
 // Environ returns the environment for a new process in which ddsctl, and Docker's own client, use this Config.
 func (c Config) Environ() []string {
 	env := append(os.Environ(), RuntimeVariable+"="+c.Runtime, HostVariable+"="+c.Host, LabVariable+"="+c.DefaultLab)
+	if c.ShowLogs {
+		env = append(env, labs.ShowLogsVariable+"=1")
+	}
 	if c.Sandbox != "" {
 		env = append(env, sandboxVariable+"="+string(c.Sandbox))
 	}

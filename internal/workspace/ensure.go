@@ -56,6 +56,8 @@ type Request struct {
 	Adjust func(*labs.Lab)
 	// WorkloadInputs, if set, is another lab whose variables and CSV files the workloads read.
 	WorkloadInputs *labs.Lab
+	// LogFile is set for a copy that will be removed. If its start fails, its log is saved there.
+	LogFile string
 	// Data, if set, is copied into the new volumes of a private copy.
 	Data *copies.Data
 	// Helpers are the kinds of the services that Adjust adds as helpers, by their names.
@@ -100,6 +102,8 @@ type Ensured struct {
 	// Building is how long it has taken to build and pull images.
 	Building time.Duration
 
+	workloadInputs *labs.Lab // as in Request
+
 	ws      *Workspace
 	started bool // it had no containers before
 	reached bool // it existed before, and the request was not refused
@@ -127,6 +131,7 @@ func (ws *Workspace) Ensure(ctx context.Context, r Request) (*Ensured, error) {
 	if e.Files, err = r.Source.Open(ctx, r.Ref); err != nil {
 		return e, UnreadableError{err}
 	}
+	e.Files.ShowLogs, e.workloadInputs = ws.ShowLogs, r.WorkloadInputs
 	if r.Adjust != nil {
 		r.Adjust(e.Files)
 	}
@@ -162,12 +167,17 @@ func (ws *Workspace) Ensure(ctx context.Context, r Request) (*Ensured, error) {
 		}
 		r.KeepFaults = !e.Kept // another variant may need a new traffic client
 	}
-	return e, r.adviseFreePorts(e.up(ctx, client, r), e.Lab.Name)
+	err = r.adviseFreePorts(e.up(ctx, client, r), e.Lab.Name)
+	if err != nil && r.LogFile != "" {
+		err = withSavedLog(err, e.SaveLog(ctx, r.LogFile, e.Secrets()))
+	}
+	return e, err
 }
 
 // up makes the engine's state match the lab's files.
 func (e *Ensured) up(ctx context.Context, client Engine, r Request) (err error) {
 	ws, spec := e.ws, e.Files.Spec()
+	spec.Secrets = e.Secrets
 	if spec.Options, err = r.Source.Words(); err != nil {
 		return err
 	}

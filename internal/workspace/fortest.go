@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/ddsctl/ddsctl/internal/stored"
 	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/scenarios/copies"
 )
@@ -67,6 +68,9 @@ func (ws *Workspace) ForTest(ctx context.Context, r Request, kind CopyKind, use 
 	}
 	located.IfRunning = Update
 	located.Source.Keep, located.Source.Listed = kind == KeptCopy, kind != HiddenCopy
+	if kind == HiddenCopy {
+		located.LogFile = stored.NewLog(files.Project.Name)
+	}
 	return ws.InSandbox(ctx, func(inside *Workspace) error {
 		name := files.Project.Name
 		ws.Say("%s is not running, so the test runs on a private copy: %s", name, inside.Sandbox.Name(name))

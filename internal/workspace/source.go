@@ -117,10 +117,16 @@ func (l Lab) Ref() string {
 }
 
 // Definition reads the files of a running lab again, if they still exist.
-func (ws *Workspace) Definition(ctx context.Context, l Lab) (*labs.Lab, bool) {
+func (ws *Workspace) Definition(ctx context.Context, l Lab) (lab *labs.Lab, ok bool) {
 	if l.Opened != nil {
 		return l.Opened, true
 	}
+	defer func() {
+		if ok {
+			lab.ShowLogs = ws.ShowLogs
+		}
+	}()
+
 	if l.Attached() || l.TakenOver() {
 		lab, err := attached.Open(ctx, ws.client, l.Name, l.State, Variables())
 		return lab, err == nil

@@ -32,6 +32,7 @@ const (
 	general Topic = iota
 	Output        // what was printed before the hint
 	Doctor        // the command that checks the machine
+	Log           // the log of a container that still exists
 )
 
 // Wrap returns err with a hint. It returns nil if err is nil.

@@ -1,60 +1,53 @@
 package redact
 
 import (
+	"encoding/binary"
 	"slices"
 	"sort"
 	"strings"
-
-	"github.com/coregx/ahocorasick"
 )
 
-// This file finds secrets as they are written, in a time that does not depend on their number.
+// This file finds secrets as they are written. A workload can have millions of them, so the index is only their sorted
+// list and a Bloom filter of a fixed size.
 
 const (
 	// minSize is the length of the shortest secret that is searched for.
 	minSize = 4
-	// startSize is how many bytes of each secret the automaton has. It needs about 500 bytes of memory for each of
-	// them, so 10,000 whole tokens would take gigabytes.
-	startSize = 6
+	// hashBits is the size of a hash of minSize bytes.
+	hashBits = 20
 )
 
-// index finds the starts of all secrets with one Aho-Corasick automaton, and then compares the rest. It never changes.
+// index rules out most places of a text by their first bytes, and compares the others with the list. It never changes.
 type index struct {
-	starts   *ahocorasick.Automaton
-	groups   [][]string // the sorted secrets with each start, in the order of the automaton's patterns
-	hasSpace bool       // some secret has one
+	sorted   []string
+	starts   [1 << hashBits / 8]byte // has a bit for the start of each secret
+	hasSpace bool                    // some secret has one
 
 	public        map[string]bool // as in Filter
 	longestPublic int
 }
 
-// newIndex sorts secrets, which must not be empty.
+// newIndex sorts secrets, which must have at least minSize bytes each.
 func newIndex(secrets []string, public map[string]bool) *index {
 	slices.Sort(secrets)
-	x := &index{public: public}
+	x := &index{sorted: secrets, public: public}
 	for name := range public {
 		x.longestPublic = max(x.longestPublic, len(name))
 	}
 
-	var starts []string
 	for _, secret := range secrets {
-		if start := secret[:min(len(secret), startSize)]; len(starts) == 0 || start != starts[len(starts)-1] {
-			starts, x.groups = append(starts, start), append(x.groups, nil)
-		}
-		x.groups[len(starts)-1] = append(x.groups[len(starts)-1], secret)
+		at, bit := bitOf([]byte(secret[:minSize]))
+		x.starts[at] |= bit
 		x.hasSpace = x.hasSpace || strings.Contains(secret, " ")
 	}
-	x.starts = automatonOf(starts)
 	return x
 }
 
-// automatonOf panics without patterns, or if one is empty.
-func automatonOf(patterns []string) *ahocorasick.Automaton {
-	automaton, err := ahocorasick.NewBuilder().AddStrings(patterns).Build()
-	if err != nil {
-		panic(err)
-	}
-	return automaton
+// bitOf returns the place in index.starts for the first minSize bytes of some data.
+func bitOf(data []byte) (at uint32, bit byte) {
+	const goldenRatio = 0x9e3779b1 // as in Fibonacci hashing
+	hash := binary.LittleEndian.Uint32(data) * goldenRatio >> (32 - hashBits)
+	return hash / 8, 1 << (hash % 8)
 }
 
 // wordRule determines in which places a secret is hidden if it is also an ordinary word.
@@ -67,15 +60,16 @@ const (
 
 // search returns the places of the secrets in some bytes.
 func (x *index) search(data []byte, rule wordRule) (found []span) {
-	starts := x.starts.FindAllOverlapping(data)
-	if len(starts) == 0 {
-		return nil
-	}
-
-	text := string(data)
-	for _, start := range starts {
-		if size := x.sizeAt(text, start.Start, x.groups[start.PatternID], rule); size > 0 {
-			found = append(found, span{start.Start, start.Start + size})
+	text := ""
+	for i := 0; i+minSize <= len(data); i++ {
+		if at, bit := bitOf(data[i:]); x.starts[at]&bit == 0 {
+			continue
+		}
+		if text == "" {
+			text = string(data)
+		}
+		if size := x.sizeAt(text, i, x.sorted, rule); size > 0 {
+			found = append(found, span{i, i + size})
 		}
 	}
 	return found

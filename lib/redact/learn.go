@@ -34,12 +34,13 @@ func (f *Filter) AddSecret(value string) {
 }
 
 // AddPrivate adds a value that is hidden even if it is ordinary text, unless it has fewer than four characters.
-func (f *Filter) AddPrivate(value string) { f.add(value, len(value) >= minSize) }
+func (f *Filter) AddPrivate(value string) { f.add(value, true) }
 
 func (f *Filter) add(value string, isSearched bool) {
 	if value == "" || value == Mask {
 		return
 	}
+	isSearched = isSearched && len(value) >= minSize
 
 	f.mu.Lock()
 	defer f.mu.Unlock()

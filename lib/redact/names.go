@@ -19,7 +19,11 @@ var (
 			master private sess session signing subscription`) {
 			parts = append(parts, kind+"key", kind+"_key")
 		}
-		return automatonOf(parts)
+		automaton, err := ahocorasick.NewBuilder().AddStrings(parts).Build()
+		if err != nil { // only an empty part is an error
+			panic(err)
+		}
+		return automaton
 	})
 	// secretWords are the last word in the name of a credential. A number may follow.
 	secretWords = strings.Fields("auth creds jwt pass pepper pin psk pw pwd salt session sid sig")

@@ -19,15 +19,17 @@ import (
 // Mask replaces a secret, as in url.URL.Redacted.
 const Mask = "xxxxx"
 
-// Filter hides secrets. The zero value and nil know no values. It is safe for concurrent use.
+// Filter hides secrets. The zero value and nil know no values, and allow no quotes. It is safe for concurrent use.
 type Filter struct {
 	mu      sync.RWMutex
 	secrets map[string]bool // true for those that are searched for, false for those that are also ordinary text
 	public  map[string]bool // names that any report shows, in lower case
 	index   *index          // nil until the next search after a change
+	quotes  bool
 }
 
-// Join returns a filter that hides, in one pass, whatever one of some filters hides now.
+// Join returns a filter that hides, in one pass, whatever one of some filters hides now. It Quotes if the first
+// one does.
 func Join(filters ...*Filter) *Filter {
 	joined := &Filter{}
 	for i, f := range filters {
@@ -36,7 +38,7 @@ func Join(filters ...*Filter) *Filter {
 			joined.add(value, isSearched && !f.public[strings.ToLower(value)])
 		}
 		if i == 0 {
-			joined.public = maps.Clone(f.public)
+			joined.public, joined.quotes = maps.Clone(f.public), f.quotes
 		}
 		maps.DeleteFunc(joined.public, func(name string, _ bool) bool { return !f.public[name] })
 		f.mu.RUnlock()

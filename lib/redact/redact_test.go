@@ -1,6 +1,7 @@
 package redact_test
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -75,6 +76,22 @@ func TestOnlyNamedCredentialsCountInALargeFileOfData(t *testing.T) {
 	f.AddConfig("orders.txt", strings.Join(keys, "\n")+"\npassword=marigold")
 
 	require.Equal(t, "xxxxx "+keys[0], f.Values("marigold "+keys[0]))
+}
+
+func TestAnErrorQuotesAProgramOnlyIfThatIsAllowed(t *testing.T) {
+	quote := func(f *redact.Filter, printed string) error { return f.Quote(io.EOF, ": ", printed) }
+	private, allowed := knowing("marigold"), knowing("marigold")
+	allowed.AllowQuotes()
+
+	for _, f := range []*redact.Filter{nil, {}, private, redact.Join(private, allowed)} {
+		require.EqualError(t, quote(f, "hello"), "EOF "+redact.Withheld)
+		require.ErrorIs(t, quote(f, "hello"), io.EOF)
+		require.EqualError(t, quote(f, ""), "EOF")
+	}
+	require.EqualError(t, quote(allowed, "hello marigold"), "EOF: hello xxxxx")
+
+	both := fmt.Errorf("start: %w", errors.Join(quote(private, "first marigold"), quote(private, "second")))
+	require.Equal(t, "start: EOF: first xxxxx\nEOF: second", redact.Reveal(both))
 }
 
 func TestAFilteredErrorKeepsItsCause(t *testing.T) {

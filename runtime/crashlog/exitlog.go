@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
@@ -51,13 +50,3 @@ func ReadExit(ctx context.Context, e Engine, id string, since time.Time, limit i
 // ActionNoTasks is the action of an event that ddsctl adds to those of the engine: a container has exited because it
 // could not start a process or a thread.
 const ActionNoTasks = "no-tasks"
-
-// WithExitHint adds the next step to the error about a service that has exited. The error contains lines of its log.
-func WithExitHint(err error, service string) error {
-	if LacksTasks(err.Error()) {
-		return hint.Wrap(err, "%s has probably reached its limit of processes and threads: "+
-			"let it start fewer, or raise its pids_limit; `ddsctl lab logs %[1]s` shows the whole log", service)
-	}
-	return hint.Wrap(err,
-		"run `ddsctl lab logs %s` to see the whole log; then fix the service and run the same command again", service)
-}

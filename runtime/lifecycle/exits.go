@@ -71,13 +71,14 @@ func (w *exitWatch) add(ctx context.Context, step plan.Step) {
 			if err != nil {
 				return // the steps report an engine that fails
 			}
-			exit := &ready.ExitError{Service: step.Service, Container: step.Object, Code: code,
-				Log: crashlog.ReadExit(ctx, w.run.l.engine, id, w.run.startedAt(id), ready.LogLines, w.run.secrets)}
+			target := ready.Target{ID: id, Name: step.Object, Service: step.Service, Since: w.run.startedAt(id),
+				Secrets: w.run.secrets}
+			exit := w.run.l.waiter.Exited(ctx, target, "", code)
 			if !step.Restarts || w.staysDown(watching, id) {
-				w.exited(step, id, exit)
+				w.exited(step, id, code, exit)
 				return
 			}
-			w.tolerate(exit, "the engine has restarted")
+			w.tolerate(step, exit, "the engine has restarted")
 		}
 	})
 }
@@ -101,31 +102,31 @@ func (w *exitWatch) staysDown(ctx context.Context, id string) bool {
 }
 
 // exited handles a container's final exit.
-func (w *exitWatch) exited(step plan.Step, id string, exit *ready.ExitError) {
+func (w *exitWatch) exited(step plan.Step, id string, code int, exit error) {
 	ranBefore := step.ID != "" && w.run.startedAt(id).IsZero()
 	// Many projects have a job without saying so, and a fault may end a node of a running lab at any time.
-	maybeJob := exit.Code == 0 && len(step.Probes) == 0
-	maybeFault := ranBefore && !crashlog.Crashed(exit.Code)
+	maybeJob := code == 0 && len(step.Probes) == 0
+	maybeFault := ranBefore && !crashlog.Crashed(code)
 	switch {
-	case exit.Code == 0 && step.Ends:
+	case code == 0 && step.Ends:
 	case maybeJob || maybeFault:
-		w.run.warn(fmt.Sprintf("service %q: container %s exited with code %d", step.Service, step.Object, exit.Code))
-		w.tolerate(exit, "meanwhile,")
+		w.run.warn(fmt.Sprintf("service %q: container %s exited with code %d", step.Service, step.Object, code))
+		w.tolerate(step, exit, "meanwhile,")
 	case step.Optional:
 		w.run.warn(exit.Error())
 		w.run.report.exited(step, exit)
 	default:
-		w.run.fail(crashlog.WithExitHint(exit, step.Service))
+		w.run.fail(exit)
 		w.run.report.exited(step, exit)
 		w.stopRun()
 	}
 }
 
 // tolerate keeps an exit as text, so that no caller takes it for the failure of the run.
-func (w *exitWatch) tolerate(exit *ready.ExitError, introduction string) {
+func (w *exitWatch) tolerate(step plan.Step, exit error, introduction string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.tolerated[exit.Container] = errors.New(introduction + " " + exit.Error())
+	w.tolerated[step.Object] = errors.New(introduction + " " + exit.Error())
 }
 
 // close ends the watching, and returns the exits that may explain why another container did not become ready.

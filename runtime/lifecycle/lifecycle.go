@@ -177,7 +177,7 @@ func (l *Lifecycle) Up(ctx context.Context, spec Spec, options UpOptions, progre
 			options.BeforeSteps(ctx, p)
 		}
 		run := newRun(l, p, report)
-		run.secrets = spec.Secrets()
+		run.secrets = spec.Filter()
 		run.noWait, run.fillVolume = options.NoWait, options.FillVolume
 		run.labels = userdata.Labels(spec.Project)
 		if !spec.Pods { // a cluster has its own accounts

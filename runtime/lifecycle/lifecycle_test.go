@@ -56,7 +56,7 @@ func newLife(t require.TestingT, s *fake.Engine, locks string) life {
 func spec(t require.TestingT, yaml string) lifecycle.Spec {
 	p, err := loadProject("/lab", "lab", yaml)
 	require.NoError(t, err)
-	return lifecycle.Spec{Lab: "story", Project: p}
+	return lifecycle.Spec{Lab: "story", Project: p, Secrets: quoting}
 }
 
 func (l life) up(t require.TestingT, yaml string) (lifecycle.Result, error) {

@@ -62,7 +62,7 @@ func (l *Lifecycle) Restart(ctx context.Context, project string, options Restart
 	run := newRun(l, p, report)
 	run.noWait = options.NoWait
 	if options.Spec != nil {
-		run.secrets = options.Spec.Secrets()
+		run.secrets = options.Spec.Filter()
 	}
 	err = run.all(ctx)
 	result.Warnings, result.Duration = run.warnings, l.options.Clock.Now().Sub(begin)

@@ -85,7 +85,7 @@ func (w *world) state() engine.State {
 
 func (w *world) up(yaml string, change ...func(*lifecycle.Spec)) (lifecycle.Result, error) {
 	w.t.Helper()
-	spec := lifecycle.Spec{Lab: "lctest", Project: project(w.t, w.name, yaml)}
+	spec := lifecycle.Spec{Lab: "lctest", Project: project(w.t, w.name, yaml), Secrets: quoting}
 	for _, f := range change {
 		f(&spec)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/extension"
 	"github.com/ddsctl/ddsctl/runtime/ready"
@@ -39,6 +40,16 @@ type Spec struct {
 	ImageNames map[string]string
 	// Pods means that containers that share a namespace form a Pod, and can only be created together.
 	Pods bool
+	// Secrets returns the filter for what errors quote from the containers. If it is nil, they quote nothing.
+	Secrets func() *redact.Filter
+}
+
+// Filter returns the result of Secrets, or nil.
+func (s Spec) Filter() *redact.Filter {
+	if s.Secrets == nil {
+		return nil
+	}
+	return s.Secrets()
 }
 
 // ConfigKey returns the key of a config in Spec.Contents.

@@ -31,14 +31,16 @@ func (w *Waiter) command(ctx context.Context, target Target, probe Probe) error 
 		return nil
 	}
 
-	failure := fmt.Sprintf("exit code %d", code)
-	if text := shorten(target.Secrets.Text(out.String()), 200); text != "" {
-		failure += ": " + text
-	}
+	failure := target.quote(fmt.Errorf("exit code %d", code), out.String(), 200)
 	if target.Optional && w.isUnhealthy(ctx, target) {
-		return fmt.Errorf("its healthcheck failed several times (%s): %w", failure, ErrHopeless)
+		return fmt.Errorf("its healthcheck failed several times (%w): %w", failure, ErrHopeless)
 	}
-	return errors.New(failure)
+	return failure
+}
+
+// quote adds the beginning of what the target has printed or responded to the error of an attempt.
+func (t Target) quote(err error, printed string, length int) error {
+	return t.Secrets.Quote(err, ": ", shorten(t.Secrets.Text(printed), length))
 }
 
 func (w *Waiter) isUnhealthy(ctx context.Context, target Target) bool {

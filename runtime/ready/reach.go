@@ -171,6 +171,8 @@ func stays(conn net.Conn) error {
 	return fmt.Errorf("the connection was closed immediately: %w", err)
 }
 
+var errNoHTTP = errors.New("no valid HTTP response")
+
 func (r *reach) http(ctx context.Context, conn io.ReadWriter, address netip.AddrPort) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+address.String()+r.probe.path(), nil)
 	if err != nil {
@@ -185,8 +187,11 @@ func (r *reach) http(ctx context.Context, conn io.ReadWriter, address netip.Addr
 		return err
 	}
 	response, err := http.ReadResponse(bufio.NewReader(conn), request)
-	if err != nil {
-		return fmt.Errorf("no valid HTTP response: %w", err)
+	if _, ofNetwork := errors.AsType[net.Error](err); ofNetwork || errors.Is(err, io.ErrUnexpectedEOF) {
+		return fmt.Errorf("%w: %w", errNoHTTP, err)
+	}
+	if err != nil { // it quotes the malformed line
+		return r.target.quote(errNoHTTP, err.Error(), 120)
 	}
 	defer response.Body.Close()
 	body, err := io.ReadAll(io.LimitReader(response.Body, maxBody))
@@ -198,8 +203,7 @@ func (r *reach) http(ctx context.Context, conn io.ReadWriter, address netip.Addr
 
 func (r *reach) judge(status int, body []byte) error {
 	if !r.probe.wantsStatus(status) {
-		start := r.target.Secrets.Text(string(body[:min(len(body), 400)]))
-		return fmt.Errorf("status %d: %s", status, shorten(start, 80))
+		return r.target.quote(fmt.Errorf("status %d", status), string(body[:min(len(body), 400)]), 80)
 	}
 	if r.probe.Pattern == "" {
 		return nil
@@ -245,7 +249,7 @@ func (r *reach) inside(ctx context.Context) error {
 	}
 	status, body, ok := parseAnswer(answer)
 	if !ok {
-		return fmt.Errorf("no valid HTTP response: %s", shorten(r.target.Secrets.Text(answer), 120))
+		return r.target.quote(errNoHTTP, answer, 120)
 	}
 	return r.judge(status, []byte(body))
 }

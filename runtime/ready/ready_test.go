@@ -20,10 +20,44 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
+	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
-var target = Target{ID: "id", Name: "lab-web-1", Service: "web"}
+var target = Target{ID: "id", Name: "lab-web-1", Service: "web", Secrets: quoting()}
+
+// quoting returns a filter that lets errors quote a container.
+func quoting() *redact.Filter {
+	secrets := &redact.Filter{}
+	secrets.AllowQuotes()
+	return secrets
+}
+
+func TestAProbeQuotesNothingOfAPrivateContainer(t *testing.T) {
+	private := target
+	private.Secrets = nil
+	for _, c := range []struct {
+		probe         Probe
+		printed, fact string
+	}{
+		{Probe{Kind: Command, Command: []string{"check"}}, "private", "exit code 2"},
+		{Probe{Kind: HTTP, Port: 80}, "HTTP/1.1 503 Unavailable\r\n\r\nprivate", "status 503"},
+		{Probe{Kind: HTTP, Port: 80}, "private", "no valid HTTP response"},
+	} {
+		b := newBox()
+		b.exec = func(_ int, _ []string, stdout io.Writer) (int, error) {
+			fmt.Fprint(stdout, c.printed)
+			return 2, nil
+		}
+		c.probe.Bound = time.Hour
+		clock := &bounded{limit: lastPause, attempts: 2}
+		err := New(b, Options{Clock: clock}).Wait(t.Context(), private, []Probe{c.probe})
+
+		require.ErrorContains(t, err, c.fact+" "+redact.Withheld)
+		require.NotContains(t, err.Error(), "private")
+		require.Contains(t, redact.Reveal(err), c.fact+": private")
+	}
+}
 
 func TestACommandIsRepeatedSoonThenLessOften(t *testing.T) {
 	b := newBox()

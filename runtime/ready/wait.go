@@ -6,12 +6,10 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"strings"
 	"time"
 
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/redact"
-	"github.com/ddsctl/ddsctl/runtime/crashlog"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 )
 
@@ -86,7 +84,7 @@ type Target struct {
 	// Optional reports whether the others can start without the container. They wait no longer than until the engine
 	// finds it unhealthy.
 	Optional bool
-	// Secrets filters what errors quote of its log, its responses and its probes. It may be nil.
+	// Secrets filters what errors quote of its log, its responses and its probes. If it is nil, they quote nothing.
 	Secrets *redact.Filter
 }
 
@@ -99,34 +97,6 @@ const (
 	firstPause = 25 * time.Millisecond
 	lastPause  = 250 * time.Millisecond
 )
-
-// LogLines is the number of log lines in the error about a container that exited.
-const LogLines = 10
-
-// ExitError means that a container exited during a start, or that a one-shot service failed.
-type ExitError struct {
-	Service, Container string
-	Code               int
-	Waiting            string   // the condition that ddsctl was waiting for, or ""
-	Log                []string // at most LogLines lines that show the error
-}
-
-func (e *ExitError) Error() string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "service %q: container %s exited with code %d", e.Service, e.Container, e.Code)
-	if e.Waiting != "" {
-		fmt.Fprintf(&b, " while waiting for %s", e.Waiting)
-	}
-	if len(e.Log) == 0 {
-		b.WriteString("; its log is empty")
-		return b.String()
-	}
-	b.WriteString("; from its log:")
-	for _, line := range e.Log {
-		b.WriteString("\n  | " + line)
-	}
-	return b.String()
-}
 
 // TimeoutError means that a probe did not succeed in time.
 type TimeoutError struct {
@@ -196,8 +166,10 @@ func (w *Waiter) WaitDone(ctx context.Context, target Target) error {
 	case <-w.clock.After(JobBound):
 		cancel()
 		<-ended // the goroutine ends before WaitDone returns
-		return hint.Wrap(&TimeoutError{Service: target.Service, Container: target.Name, Waiting: "its end", After: JobBound, Last: errors.New("it is still running")},
-			"another service waits for it to exit with 0; check what it is doing: ddsctl lab logs %s", target.Service)
+		late := &TimeoutError{Service: target.Service, Container: target.Name, Waiting: "its end", After: JobBound,
+			Last: errors.New("it is still running")}
+		return hint.Log.Add(hint.Wrap(late, "another service waits for it to exit with 0"),
+			"check what it is doing: ddsctl lab logs %s", target.Service)
 	}
 	if err != nil {
 		return fmt.Errorf("service %q: waiting for container %s to finish: %w", target.Service, target.Name, err)
@@ -240,9 +212,7 @@ func (w *Waiter) exited(ctx context.Context, target Target, waiting string, e ex
 	if e.err != nil {
 		return fmt.Errorf("service %q: watching container %s: %w", target.Service, target.Name, e.err)
 	}
-	lines := crashlog.ReadExit(ctx, w.engine, target.ID, target.Since, LogLines, target.Secrets)
-	err := &ExitError{Service: target.Service, Container: target.Name, Code: e.code, Waiting: waiting, Log: lines}
-	return crashlog.WithExitHint(err, target.Service)
+	return w.Exited(ctx, target, waiting, e.code)
 }
 
 // repeat tries a probe until it succeeds.
@@ -285,7 +255,7 @@ func (w *Waiter) repeat(ctx context.Context, target Target, probe Probe, exits <
 		case err == nil:
 			return nil
 		case errors.Is(err, ErrHopeless):
-			return hint.Wrap(fmt.Errorf("service %q: container %s: %w", target.Service, target.Name, err),
+			return hint.Log.Wrap(fmt.Errorf("service %q: container %s: %w", target.Service, target.Name, err),
 				"look at its log: `ddsctl lab logs %s`", target.Service)
 		case ctx.Err() != nil:
 			return w.interrupted(ctx, target, probe, last)
@@ -306,7 +276,7 @@ func (w *Waiter) repeat(ctx context.Context, target Target, probe Probe, exits <
 			case <-bound:
 			}
 		}
-		return hint.Wrap(&TimeoutError{Service: target.Service, Container: target.Name, Waiting: probe.String(),
+		return hint.Log.Wrap(&TimeoutError{Service: target.Service, Container: target.Name, Waiting: probe.String(),
 			After: w.clock.Now().Sub(begin), Last: last},
 			"the container is still running; look at its log: `ddsctl lab logs %s`", target.Service)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -40,6 +41,8 @@ type Options struct {
 	Dialer ready.Dialer
 	// Bound is the timeout for all probes of a node together. 0 means DefaultBound.
 	Bound time.Duration
+	// Secrets filters what a Problem quotes from a node. If it is nil, nothing is quoted.
+	Secrets *redact.Filter
 }
 
 // DefaultBound is how long a node's probes may take together. A node that answers at all answers sooner.
@@ -96,7 +99,7 @@ func Of(ctx context.Context, e Engine, containers []engine.Container, options Op
 
 // target returns how a container's probes reach it.
 func target(c engine.Container, all []engine.Container, options Options) ready.Target {
-	t := ready.Target{ID: c.ID, Name: c.Name, Service: c.Service}
+	t := ready.Target{ID: c.ID, Name: c.Name, Service: c.Service, Secrets: options.Secrets}
 	provider := options.Providers[c.Service]
 	for _, other := range all {
 		if provider != "" && other.Service == provider && t.AddressOf == "" {

@@ -15,6 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/numfmt"
+	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/docker"
 	"github.com/ddsctl/ddsctl/runtime/helper"
@@ -34,7 +35,8 @@ import (
 // beside the same project. The copy is removed when the test ends.
 //
 // The copy cannot reach the outside, including the test's own listeners, except for the allow_hosts of its lab.yaml.
-// The test's log lists the connections that were refused.
+// The test's log lists the connections that were refused. It quotes what a service has printed only if the environment
+// variable DDSCTL_SHOW_LOGS is 1.
 //
 // If a subnet that the project declares is in use, for example by a parallel test, the copy gets another one. The test
 // then fails if the copy calls the old subnet, or is unhealthy when it or its traffic starts.
@@ -60,6 +62,7 @@ func Start(t testing.TB, project string) *System {
 	asked.Sandbox = box.Path()
 	files, err := asked.Open(s.ctx, project, name, variables)
 	s.must(action, err)
+	files.ShowLogs = labs.ShowLogsFromEnv()
 	copier := copies.NewCopier(s.engine, box, data)
 	s.must(action, copier.CopyMounts(s.ctx, files.Project, s.logCopying))
 	spec := files.Spec()
@@ -79,6 +82,10 @@ func Start(t testing.TB, project string) *System {
 	result, err := s.launcher().Up(s.ctx, spec, options, s.progress())
 	for _, warning := range slices.Concat(files.Notes, copier.TakeNotes(), result.Warnings) {
 		t.Log("ddstest: " + warning)
+	}
+	if err != nil && redact.Reveal(err) != err.Error() {
+		err = hint.Log.Add(hint.Wrap(err, "%s", hint.Without(err, hint.Log)),
+			"the log is removed with the copy: to see its lines, run the test with %s=1", labs.ShowLogsVariable)
 	}
 	s.must(action, err)
 	s.open(name, files)

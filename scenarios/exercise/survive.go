@@ -19,7 +19,7 @@ import (
 // explorable is a Lab as a check explores it: it neither reads the nodes' logs into the evidence, nor repairs the lab.
 type explorable struct{ Lab }
 
-func (explorable) Logs(context.Context, string, engine.LogSpec, io.Writer, io.Writer) error {
+func (explorable) PrivateLogs(context.Context, string, engine.LogSpec, io.Writer, io.Writer) error {
 	return errors.ErrUnsupported
 }
 

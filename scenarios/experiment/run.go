@@ -412,7 +412,8 @@ func (r *run) runCommand(ctx context.Context, c *format.Command) (p printout, er
 	command.Number = &format.Range{}
 	output := check.Run(ctx, r.steps.Lab, command)
 	if c.Match == "" {
-		output.Text, p.isGrowing = strings.CutPrefix(output.Text, atLeast)
+		output.Raw, p.isGrowing = strings.CutPrefix(check.Trimmed(output.Raw), atLeast)
+		output.Text = strings.TrimPrefix(output.Text, atLeast)
 	}
 
 	result := check.Judge(command, output)

@@ -251,7 +251,7 @@ func (a *application) Run(ctx context.Context, _ string, command []string, _ str
 	return 0, err
 }
 
-func (a *application) Logs(_ context.Context, node string, _ engine.LogSpec, stdout, stderr io.Writer) error {
+func (a *application) PrivateLogs(_ context.Context, node string, _ engine.LogSpec, stdout, stderr io.Writer) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	_, err := fmt.Fprintf(stdout, "%d ConfigError: no mail server\n", time.Now().Unix())

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"encoding/json"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -67,7 +68,7 @@ func TestANodeThatStopsWorkingIsAWeakPointAlthoughUsersAreServed(t *testing.T) {
 }
 
 func TestTheNodesThatReceiveRequestsAndStopCallingAreBlamed(t *testing.T) {
-	r := (&application{noReconnect: true}).explore(t, Options{}, "kill db")
+	r := (&application{noReconnect: true}).explore(t, Options{QuotesLogs: true}, "kill db")
 	f := r.Findings[0]
 	require.Equal(t, "db is a single point of failure: without it, 100 % of the requests of orders fail (status 500): api-1 and api-2 answer with status 500. "+
 		"Afterwards, the lab does not recover within 20 s: api-1 and api-2 do not connect to db again", f.Text)
@@ -256,6 +257,15 @@ func TestASilentNameServerIsNamedInsteadOfASinglePointOfFailure(t *testing.T) {
 }
 
 func TestALogLineAboutThePreviousFaultIsNotQuoted(t *testing.T) {
-	r := (&application{logsLate: true}).explore(t, Options{Once: true}, "kill db", "kill queue")
+	r := (&application{logsLate: true}).explore(t, Options{Once: true, QuotesLogs: true}, "kill db", "kill queue")
 	require.Equal(t, "queue has failed", r.Outcomes[1].Logs[0].Text)
+}
+
+func TestAResultHasNoLogLineUnlessItMayQuoteThem(t *testing.T) {
+	r := (&application{noReconnect: true}).explore(t, Options{}, "kill db")
+	require.Contains(t, r.Findings[0].PrivateLogs[0].Text, "InterfaceError")
+
+	encoded, err := json.Marshal(r)
+	require.NoError(t, err)
+	require.NotContains(t, string(encoded), "InterfaceError")
 }

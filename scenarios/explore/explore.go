@@ -43,8 +43,8 @@ type Lab interface {
 	Heal(ctx context.Context, ids ...string) error
 	check.Nodes
 	trial.Guard
-	// Logs writes the log of a node. A lab without logs returns an errors.ErrUnsupported.
-	Logs(ctx context.Context, node string, spec engine.LogSpec, stdout, stderr io.Writer) error
+	// PrivateLogs writes the log of a node. A lab without logs returns an errors.ErrUnsupported.
+	PrivateLogs(ctx context.Context, node string, spec engine.LogSpec, stdout, stderr io.Writer) error
 	// StartNode starts a node that has exited. After an errors.ErrUnsupported, the node is restarted like the others.
 	StartNode(ctx context.Context, node string) error
 }
@@ -78,6 +78,8 @@ type Options struct {
 	Invariants []format.Invariant
 	// Once reports weak points without repeating their faults. Those of a simulation are never repeated.
 	Once bool
+	// QuotesLogs puts log lines into the fields that reports show. Otherwise they are PrivateLogs.
+	QuotesLogs bool
 	// Progress is called before and after each trial. It may be nil.
 	Progress func(Event)
 }
@@ -141,6 +143,8 @@ type Result struct {
 	Findings []Finding `json:"findings"` // the worst first
 	// Unconfirmed are the weak points that were seen once, but not when their fault was repeated.
 	Unconfirmed []Finding `json:"unconfirmed,omitempty"`
+	// LogNote says where the log is, if Findings have PrivateLogs.
+	LogNote string `json:"log_note,omitempty"`
 	// Broken describes what is still wrong with the lab at the end, or is "". Repair is the command that repairs its nodes,
 	// or "" if they need none.
 	Broken string `json:"broken,omitempty"`

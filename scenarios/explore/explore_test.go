@@ -377,7 +377,7 @@ func (programless) Run(context.Context, string, []string, string, io.Writer) (in
 	return 0, errors.New("this lab cannot run commands")
 }
 
-func (programless) Logs(context.Context, string, engine.LogSpec, io.Writer, io.Writer) error {
+func (programless) PrivateLogs(context.Context, string, engine.LogSpec, io.Writer, io.Writer) error {
 	return errors.ErrUnsupported
 }
 

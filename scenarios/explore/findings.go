@@ -22,6 +22,8 @@ type Finding struct {
 	// Nodes are the nodes that the text names as the cause, and Logs their new log lines.
 	Nodes []string  `json:"nodes,omitempty"`
 	Logs  []LogLine `json:"logs,omitempty"`
+	// PrivateLogs are as in Outcome.
+	PrivateLogs []LogLine `json:"-"`
 }
 
 // Command returns the command that repeats the finding.
@@ -65,7 +67,7 @@ func findings(r Result) []Finding {
 
 // finding describes an outcome. It returns false if that is not a weak point.
 func (r Result) finding(o Outcome) (Finding, bool) {
-	f := Finding{Trial: o.Trial, Level: o.Worst(), Nodes: o.blamed(), Logs: o.Logs}
+	f := Finding{Trial: o.Trial, Level: o.Worst(), Nodes: o.blamed(), Logs: o.Logs, PrivateLogs: o.PrivateLogs}
 	var parts []string
 	for _, e := range o.Effects {
 		if e.Level == Slow && f.Level != Slow {

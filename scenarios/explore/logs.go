@@ -51,7 +51,7 @@ func (e *explorer) logOf(ctx context.Context, node string, since time.Time) []st
 	ctx, cancel := context.WithTimeout(ctx, logTimeout)
 	defer cancel()
 	var stdout, stderr lineWriter
-	_ = e.lab.Logs(ctx, node, engine.LogSpec{Tail: logTail, Since: since}, &stdout, &stderr)
+	_ = e.lab.PrivateLogs(ctx, node, engine.LogSpec{Tail: logTail, Since: since}, &stdout, &stderr)
 	return append(stdout.lines, stderr.lines...)
 }
 

@@ -37,7 +37,7 @@ func confirmed(first, second Outcome) Outcome {
 		o.Recovered, o.Recovery, o.Causes = nil, 0, nil
 	}
 	if !o.harmful() {
-		o.Logs = nil
+		o.Logs, o.PrivateLogs = nil, nil
 	}
 	return o
 }

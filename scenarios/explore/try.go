@@ -48,6 +48,8 @@ type Outcome struct {
 	Idle []string `json:"idle,omitempty"`
 	// Logs are the most telling new log lines.
 	Logs []LogLine `json:"logs,omitempty"`
+	// PrivateLogs take the place of Logs if reports may not quote the lab. Only a terminal may show them.
+	PrivateLogs []LogLine `json:"-"`
 	// Repeated is true if the fault was tried twice. The outcome then contains only the harm that was seen both times.
 	Repeated bool `json:"repeated,omitempty"`
 	// Error is the reason why the fault could not be injected, or what has disturbed its measurement.
@@ -175,8 +177,12 @@ func (e *explorer) try(ctx context.Context, t Trial) (o Outcome) {
 	if !o.broken() {
 		e.checkInvariants(ctx, &o)
 	}
-	if o.harmful() {
+	switch {
+	case !o.harmful():
+	case e.options.QuotesLogs:
 		o.Logs = e.newLogs(ctx, o, begin)
+	default:
+		o.PrivateLogs = e.newLogs(ctx, o, begin)
 	}
 	return o
 }

@@ -404,8 +404,16 @@ func (l *Lab) Run(ctx context.Context, node string, command []string, user strin
 	return code, secrets.Error(err)
 }
 
-// Logs copies a node's log to two writers, without secrets.
+// Logs is like PrivateLogs, but refuses a lab that reports may not quote.
 func (l *Lab) Logs(ctx context.Context, node string, spec engine.LogSpec, stdout, stderr io.Writer) error {
+	if !l.filter().Quotes() {
+		return fmt.Errorf("read the log of %s %s", node, redact.Withheld)
+	}
+	return l.PrivateLogs(ctx, node, spec, stdout, stderr)
+}
+
+// PrivateLogs copies a node's log to two writers, without secrets. Only a terminal may show it.
+func (l *Lab) PrivateLogs(ctx context.Context, node string, spec engine.LogSpec, stdout, stderr io.Writer) error {
 	c, err := l.Node(ctx, node)
 	if err != nil {
 		return err

@@ -11,7 +11,6 @@ import (
 	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
-	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 )
 
@@ -70,7 +69,7 @@ func (l *Lab) learnContainer(ctx context.Context, id string) {
 	defer cancel()
 	made, err := l.engine.Made(ctx, id)
 	if err == nil {
-		plan.AddSecretsOf(made, l.filter())
+		labs.AddSecretsOf(made, l.filter())
 	}
 	if ctx.Err() == nil { // otherwise the next use asks again
 		l.secrets.containers.Store(id, true)

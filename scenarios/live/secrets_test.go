@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/fake"
 	"github.com/ddsctl/ddsctl/scenarios/expect"
@@ -54,9 +55,10 @@ func TestLogsAndCommandsHaveNoSecretThatAContainerHasGot(t *testing.T) {
 
 	var log, printed strings.Builder
 	require.Eventually(t, func() bool {
-		return lab.Logs(t.Context(), "web", engine.LogSpec{Tail: -1}, &log, io.Discard) == nil && log.Len() > 0
+		return lab.PrivateLogs(t.Context(), "web", engine.LogSpec{Tail: -1}, &log, io.Discard) == nil && log.Len() > 0
 	}, time.Minute, time.Millisecond)
 	require.Equal(t, filteredLine+"\n", log.String())
+	require.ErrorContains(t, lab.Logs(t.Context(), "web", engine.LogSpec{Tail: -1}, &printed, &printed), "--show-logs")
 
 	_, err := lab.Run(t.Context(), "web", []string{"login"}, "", &printed)
 	require.NoError(t, err)
@@ -64,16 +66,35 @@ func TestLogsAndCommandsHaveNoSecretThatAContainerHasGot(t *testing.T) {
 }
 
 func TestAVerdictOnACommandDoesNotDependOnWhatIsHidden(t *testing.T) {
-	lab := talkative(t)
 	verdicts := map[string]expect.Verdict{"plum-Tiger-4471": expect.Holds, "8000": expect.Holds, "xxxxx": expect.Fails}
 
-	for match, want := range verdicts {
-		command := format.Command{Node: "web", Run: []string{"login"}, Match: match}
-		out := check.Run(t.Context(), lab, command)
-		result := check.Judge(command, out)
+	for _, shown := range []string{filteredLine, redact.Withheld} {
+		lab := talkative(t)
+		if shown == filteredLine {
+			lab.Secrets(t.Context()).AllowQuotes()
+		}
 
-		require.Equal(t, want, result.Verdict, match)
-		require.Equal(t, filteredLine, out.Text)
-		require.NotContains(t, result.Expected+result.Measured+result.Why, "Tiger", match)
+		for match, want := range verdicts {
+			command := format.Command{Node: "web", Run: []string{"login"}, Match: match}
+			out := check.Run(t.Context(), lab, command)
+			result := check.Judge(command, out)
+
+			require.Equal(t, want, result.Verdict, match)
+			require.Equal(t, shown, out.Text)
+			require.Equal(t, shown, result.Measured)
+			require.NotContains(t, result.Expected+result.Why, "Tiger", match)
+		}
 	}
+}
+
+func TestAWithheldOutputStillGivesItsNumber(t *testing.T) {
+	lab := talkative(t)
+	judge := func(match string) check.Result {
+		command := format.Command{Node: "web", Run: []string{"login"}, Match: match, Number: &format.Range{}}
+		return check.Judge(command, check.Run(t.Context(), lab, command))
+	}
+
+	require.Equal(t, "8000", judge(`port (\d+)`).Measured)
+	require.Equal(t, "the output is not a number: "+redact.Withheld, judge(`(\w+) with`).Why)
+	require.Equal(t, "the output lacks the number: "+redact.Withheld, judge(`count (\d+)`).Why)
 }

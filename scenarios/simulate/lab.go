@@ -81,8 +81,8 @@ func (*Lab) Run(context.Context, string, []string, string, io.Writer) (int, erro
 	return 0, errors.New("this lab cannot run commands")
 }
 
-// Logs returns an errors.ErrUnsupported.
-func (*Lab) Logs(context.Context, string, engine.LogSpec, io.Writer, io.Writer) error {
+// PrivateLogs returns an errors.ErrUnsupported.
+func (*Lab) PrivateLogs(context.Context, string, engine.LogSpec, io.Writer, io.Writer) error {
 	return errNotSimulated
 }
 

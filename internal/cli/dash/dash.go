@@ -129,6 +129,7 @@ func dash(ctx context.Context, ws *workspace.Workspace, o dashOptions, execute E
 		return dashReplay(ctx, ws.Console, o, options, width, height)
 	}
 	home := &dashHome{ws: ws, interval: o.interval, past: newDashPast(), checkOutputs: o.checkOutputs}
+	home.isFilmed = o.snapshot != "" || record.KindOf(o.record) == record.OfScreen
 	options.Heard = home.past.add
 	options.Home, options.Commander = home, filteredCommander{dashCommander{ws.Config, execute}, home}
 	if options.Session, err = home.first(ctx, args); err != nil {

@@ -30,6 +30,7 @@ type dashHome struct {
 	ws       *workspace.Workspace
 	interval time.Duration
 	past     *dashPast
+	isFilmed bool       // the screen goes to a file
 	mu       sync.Mutex // the app connects to the engine on first use
 	secrets  sync.Map   // the *redact.Filter of each lab that was opened, by its name
 }
@@ -132,7 +133,7 @@ func (h *dashHome) session(ctx context.Context, lab workspace.Lab, named bool) (
 	secrets := handle.Secrets(ctx)
 	h.secrets.Store(lab.Name, secrets)
 	s := &tui.Session{Project: lab.Name, Lab: lab.Slug, Source: h.sourceOf(ctx, lab, handle),
-		Logs: dashLogs{client, lab, secrets, handle.Items() != nil}, Close: handle.Close, Named: named}
+		Logs: dashLogs{client, lab, secrets, handle.Items() != nil, h.isFilmed}, Close: handle.Close, Named: named}
 	if own := handle.Definition; own != nil && own.Guide() != "" {
 		s.Guide = grader.GuideSoFar(own, progress.New("", nil))
 		if lab.Asked().FreePorts { // the commands in the guide have to reach this lab

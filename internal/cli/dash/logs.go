@@ -19,6 +19,7 @@ type dashLogs struct {
 	lab      workspace.Lab
 	secrets  *redact.Filter
 	hasItems bool
+	isFilmed bool // the screen goes to a file
 }
 
 // The number of past lines of each node that the dashboard reads at first. The histories of items need more.
@@ -26,6 +27,12 @@ const logTail, itemsTail = 100, 1000
 
 // FollowLogs calls line for each log line of the lab's nodes, without secrets.
 func (l dashLogs) FollowLogs(ctx context.Context, line func(pane.LogLine)) error {
+	if l.isFilmed && !l.secrets.Quotes() {
+		line(pane.LogLine{Node: "ddsctl", Written: time.Now(), Text: "the screen is being recorded " + redact.Withheld})
+		<-ctx.Done()
+		return nil
+	}
+
 	options := logs.Options{Follow: true, Tail: logTail, Timestamps: true,
 		Select: func(c engine.Container) bool { return c.Helper() == "" }}
 	if l.hasItems {

@@ -211,6 +211,7 @@ func prepare(ctx context.Context, ws *workspace.Workspace, lab workspace.Lab) (w
 		if read, ok := ws.Definition(ctx, lab); ok {
 			files = read
 			options = lookOptions(files.Spec())
+			options.Secrets = files.Secrets()
 		}
 	})
 	healed, opened, err := ws.HealOverdue(ctx, lab)

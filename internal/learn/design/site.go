@@ -189,7 +189,7 @@ func (c *containers) HealAll(ctx context.Context) error {
 	// It has no Dialer, whose connections would be drawn as links of the design.
 	waiter, probes := ready.New(c.engine, ready.Options{}), c.up.Files.Spec().Probes
 	for _, n := range slices.DeleteFunc(before.Containers, engine.Container.Running) {
-		target := ready.Target{ID: n.ID, Name: n.Name, Service: n.Service}
+		target := ready.Target{ID: n.ID, Name: n.Name, Service: n.Service, Secrets: c.Secrets(ctx)}
 		if err := waiter.Wait(ctx, target, probes[n.Service]); err != nil {
 			return err
 		}

@@ -227,7 +227,8 @@ func (r *containers) await(ctx context.Context, c engine.Container) error {
 	if runtime.GOOS == "linux" && strings.HasPrefix(r.engine.Address(), "unix://") {
 		options.Dialer = &net.Dialer{}
 	}
-	err := ready.New(r.engine, options).Wait(ctx, ready.Target{ID: c.ID, Name: c.Name, Service: c.Service}, probes)
+	target := ready.Target{ID: c.ID, Name: c.Name, Service: c.Service, Secrets: r.pattern.Secrets()}
+	err := ready.New(r.engine, options).Wait(ctx, target, probes)
 	if _, late := errors.AsType[*ready.TimeoutError](err); late {
 		return lateStart{failure(fmt.Sprintf("your program is running, but after %.0f s nothing listens on port %d; "+
 			"it must listen on all addresses, not only on localhost", timeout.Seconds(), port))}

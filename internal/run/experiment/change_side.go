@@ -16,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/activity"
+	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/egress"
 	"github.com/ddsctl/ddsctl/runtime/extension"
 	"github.com/ddsctl/ddsctl/runtime/launch"
@@ -59,6 +60,14 @@ type runningCopy struct {
 	isUnused bool // tryStart has left it for the first round
 }
 
+// secrets returns those of the copy's files, workloads and containers.
+func (c runningCopy) secrets(ctx context.Context) *redact.Filter {
+	if c.lab == nil {
+		return c.up.Secrets()
+	}
+	return redact.Join(c.up.Secrets(), c.lab.Secrets(ctx))
+}
+
 // newSide returns a side in the sandbox of a workspace. Close the side's own workspace afterwards.
 func (c change) newSide(inside *workspace.Workspace, ref, label string) *sideCopy {
 	said := &sideOutput{}
@@ -92,7 +101,7 @@ func (s *sideCopy) connect(ctx context.Context, prefix string, tell func(string)
 		return fmt.Errorf("connect to %s: %w", s.label, err)
 	}
 
-	hidden := s.secretsOf(ctx, s.now.up, s.now.lab)
+	hidden := s.now.secrets(ctx)
 	s.now.seen = rounds.Watch(context.WithoutCancel(ctx), s.now.lab, hidden.Values) // finish closes it
 	return s.now.lab.CheckMove(ctx)
 }
@@ -100,7 +109,7 @@ func (s *sideCopy) connect(ctx context.Context, prefix string, tell func(string)
 // ensure starts the copy's containers. After an error, the copy is nil unless its programs have failed.
 func (s *sideCopy) ensure(ctx context.Context, tell func(string)) (*workspace.Ensured, error) {
 	request := s.request(s.ref)
-	request.WorkloadInputs, request.Data = s.after, s.data
+	request.WorkloadInputs, request.Data, request.LogFile = s.after, s.data, logFile(s.now.prefix)
 	request.Adjust = func(lab *labs.Lab) {
 		lab.Format = cmp.Or(lab.Format, &format.Lab{})
 		lab.Format.Workloads = s.workloads()
@@ -112,11 +121,10 @@ func (s *sideCopy) ensure(ctx context.Context, tell func(string)) (*workspace.En
 	up, err := s.ws.Ensure(ctx, request)
 	s.said.showWith(nil)
 	if err != nil {
-		file := keepLog(ctx, s.ws, up, s.now.prefix+logSuffix, s.secretsOf(ctx, up, nil).Text)
 		if !launch.IsOwnFailure(err) {
 			up = nil
 		}
-		return up, afterRemoval(s.checkout, fmt.Errorf("start %s: %w", s.label, err), file)
+		return up, afterRemoval(s.checkout, fmt.Errorf("start %s: %w", s.label, err))
 	}
 
 	s.starts++
@@ -201,7 +209,7 @@ func (s *sideCopy) disconnect(ctx context.Context, tell func(string)) (err error
 	var reading sync.WaitGroup
 	var refused egress.Refusals
 	var unread error
-	hidden := s.secretsOf(ctx, now.up, now.lab)
+	hidden := now.secrets(ctx)
 	if now.lab != nil {
 		reading.Go(func() { refused, unread = s.ws.Refused(ctx, now.up.Lab.Name) })
 		now.seen.Close()
@@ -210,7 +218,7 @@ func (s *sideCopy) disconnect(ctx context.Context, tell func(string)) (err error
 		}
 		err = now.lab.Close()
 	}
-	keepLog(ctx, s.ws, now.up, now.prefix+logSuffix, hidden.Text)
+	now.up.SaveLog(ctx, logFile(now.prefix), hidden)
 	reading.Wait()
 
 	s.refused = egress.Sum(s.refused, refused)

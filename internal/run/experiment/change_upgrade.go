@@ -305,5 +305,5 @@ func (u *upgrade) describe(failure string, in setting, side int) string {
 	}
 
 	cause, _, _ := strings.Cut(lines[0], "; ")
-	return fmt.Sprintf("%s. Its log is in %s.", cause, quote.Path(u.prefix(in, side)+logSuffix))
+	return fmt.Sprintf("%s. Its log is in %s.", cause, quote.Path(logFile(u.prefix(in, side))))
 }

@@ -170,5 +170,5 @@ func (c checkout) unreadable(box sandbox.Sandbox, err error) error {
 	case errors.Is(err, compose.ErrNone):
 		return hint.Wrap(fmt.Errorf("%s has no Compose file in %s", c.name, filepath.Join(c.original, ref)), next)
 	}
-	return afterRemoval(box, fmt.Errorf("read the project as %s has it: %w", c.name, err), "")
+	return afterRemoval(box, fmt.Errorf("read the project as %s has it: %w", c.name, err))
 }

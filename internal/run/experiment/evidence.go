@@ -3,6 +3,7 @@ package experiment
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/stored"
+	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/lib/quote"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
@@ -22,13 +24,12 @@ import (
 
 // The files of one side in a round.
 const (
-	logSuffix       = ".log"
 	figuresSuffix   = ".json"
 	snapshotsSuffix = ".jsonl"
 )
 
-// evidence is the folder with the logs and measurements of one run of an experiment. It is made to be shared. Each
-// round is written when it ends, so a command that is killed leaves those that it has played.
+// evidence is the folder with the measurements of one run of an experiment. It is made to be shared, so the logs are in
+// another folder. Each round is written when it ends, so a command that is killed leaves those that it has played.
 type evidence struct {
 	dir    string // no other run has it; the first file creates it
 	latest string // the link to the last run that has ended
@@ -43,8 +44,19 @@ func newEvidence(project, name string, faults []string) *evidence {
 	}
 }
 
+// amongLogs returns the path in the private logs that corresponds to one in the evidence.
+func amongLogs(path string) string {
+	return filepath.Join(stored.Logs(), strings.TrimPrefix(path, stored.Experiments()))
+}
+
+// logFile returns the log of the side whose files in the evidence have this prefix.
+func logFile(prefix string) string { return amongLogs(prefix) + ".log" }
+
 // markLatest makes the link lead to this run, if it has any evidence. The link is a convenience, so errors are ignored.
 func (e *evidence) markLatest() {
+	if exists(amongLogs(e.dir)) { // a run that has failed to start has nothing else
+		_ = os.MkdirAll(e.dir, 0o700)
+	}
 	if !exists(e.dir) {
 		return
 	}
@@ -65,13 +77,14 @@ func (e *evidence) prefix(number, side int) string {
 	return filepath.Join(e.dir, roundFolder(number), sideNames[side])
 }
 
-// setAside renames the folder of a round that does not count, and that is the nth of those.
-func (e *evidence) setAside(number, nth int) error {
-	from := filepath.Join(e.dir, roundFolder(number))
-	if !exists(from) {
-		return nil
+// setAside renames the folders of a round that does not count, and that is the nth of those.
+func (e *evidence) setAside(number, nth int) (err error) {
+	for _, dir := range []string{e.dir, amongLogs(e.dir)} {
+		if from := filepath.Join(dir, roundFolder(number)); exists(from) {
+			err = errors.Join(err, os.Rename(from, filepath.Join(dir, fmt.Sprintf("not-counted-%d", nth))))
+		}
 	}
-	return os.Rename(from, filepath.Join(e.dir, fmt.Sprintf("not-counted-%d", nth)))
+	return err
 }
 
 // sentence says where the evidence is, or returns "" if there is none. deciding are indexes of rounds.
@@ -80,7 +93,8 @@ func (e *evidence) sentence(deciding []int) string {
 		return ""
 	}
 
-	text := "the logs and measurements of each round are in " + quote.Path(e.dir)
+	text := fmt.Sprintf("the logs are in %s\nthe measurements of each round are in %s",
+		quote.Path(amongLogs(e.dir)), quote.Path(e.dir))
 	var folders []string
 	for _, i := range deciding {
 		folders = append(folders, roundFolder(i+1))
@@ -151,7 +165,7 @@ func roundFiguresOf(p rounds.Plan, r rounds.Round) roundFigures {
 func saveMeasurements(prefix string, p rounds.Plan, r rounds.Round, seen []telemetry.Snapshot,
 	hide func(string) string,
 ) error {
-	err := writePrivate(prefix+figuresSuffix, hide, func(w io.Writer) error {
+	err := workspace.WritePrivate(prefix+figuresSuffix, hide, func(w io.Writer) error {
 		encoder := json.NewEncoder(w)
 		encoder.SetIndent("", "  ")
 		return encoder.Encode(roundFiguresOf(p, r))
@@ -160,7 +174,7 @@ func saveMeasurements(prefix string, p rounds.Plan, r rounds.Round, seen []telem
 		return err
 	}
 
-	return writePrivate(prefix+snapshotsSuffix, hide, func(w io.Writer) error {
+	return workspace.WritePrivate(prefix+snapshotsSuffix, hide, func(w io.Writer) error {
 		for _, s := range seen {
 			s.Exchanges, s.ExchangesOmitted = nil, 0 // they are many, and their names may contain personal data
 			if err := telemetry.Write(w, s); err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/output"
+	"github.com/ddsctl/ddsctl/internal/stored"
 	"github.com/ddsctl/ddsctl/lib/atomicfile"
 	"github.com/ddsctl/ddsctl/lib/quote"
 )
@@ -31,7 +32,7 @@ func (r report) keepExcerpts(con *console.Console) {
 		return
 	}
 
-	file := newLogFile(r.Lab, "responses")
+	file := stored.NewLog(r.Lab + " responses")
 	err := os.MkdirAll(filepath.Dir(file), 0o700)
 	if err == nil {
 		err = atomicfile.Write(file, 0o600, func(w io.Writer) error {

@@ -14,6 +14,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/learn/recording/builtin"
 	"github.com/ddsctl/ddsctl/internal/run/trials"
+	"github.com/ddsctl/ddsctl/internal/stored"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/labs"
@@ -125,9 +126,11 @@ func runDeclared(ctx context.Context, ws *workspace.Workspace, o Options, lab *l
 	}
 
 	err = ws.InSandbox(ctx, func(ws *workspace.Workspace) error {
-		up, err := ws.Ensure(ctx, o.request(o.Ref))
+		request := o.request(o.Ref)
+		request.LogFile = stored.NewLog(lab.Slug)
+		up, err := ws.Ensure(ctx, request)
 		if err != nil {
-			return notStarted(ctx, ws, up, "a copy of "+lab.Slug, err)
+			return fmt.Errorf("start a copy of %s: %w", lab.Slug, err)
 		}
 
 		progress := ws.Progress()

@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/ddsctl/ddsctl/internal/console"
@@ -15,6 +16,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/internal/console/overwrite"
 	"github.com/ddsctl/ddsctl/internal/run/scenario"
+	"github.com/ddsctl/ddsctl/internal/stored"
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/labs/code/workload"
@@ -61,6 +63,8 @@ type Options struct {
 	target   workload.Spec // for Target
 	// readRefused returns the refused connections of a real lab. It is nil for a model.
 	readRefused func() (egress.Refusals, error)
+	// whereIsLog returns the words for the place of a real lab's log. It saves that of a copy. It is nil for a model.
+	whereIsLog func() string
 	// noTraffic is the reason why a dry run is all that is possible, or nil.
 	noTraffic error
 	// earlierSweep is the result in Compare, for Calls, or nil.
@@ -155,6 +159,16 @@ func exploreLab(ctx context.Context, ws *workspace.Workspace, o Options, request
 		return err
 	}
 	if !o.Calls {
+		o.QuotesLogs = lab.Secrets(ctx).Quotes()
+		o.whereIsLog = func() string {
+			if o.stays {
+				return "`ddsctl lab logs --lab " + up.Lab.Name + "` shows the log."
+			}
+			if file := up.SaveLog(ctx, stored.NewLog(o.sandbox.Original(up.Lab.Name)), lab.Secrets(ctx)); file != "" {
+				return "The log is in " + quote.Path(file)
+			}
+			return ""
+		}
 		return tryFaults(ctx, ws.Console, o, lab, lab.Definition)
 	}
 	if !up.Started() { // its data is not ours to remove
@@ -297,6 +311,10 @@ func tryFaults(ctx context.Context, con *console.Console, o Options, lab explore
 	result.Healthy.Project = result.Project
 	if !o.stays {
 		result.Broken, result.Repair = "", ""
+	}
+	if slices.ContainsFunc(result.Findings, func(f explore.Finding) bool { return len(f.PrivateLogs) > 0 }) {
+		result.LogNote = "Reports quote the services' log lines only with --show-logs. " + o.whereIsLog()
+		defer con.Say("\n%s", result.LogNote)
 	}
 	defer tellAftermath(con, result)
 	comparison := result.Since(o.Earlier)

@@ -27,6 +27,9 @@ func weakPointOf(r explore.Result, t explore.Trial) (text, evidence string) {
 			for _, line := range f.Logs {
 				lines = append(lines, line.Node+" | "+line.Text)
 			}
+			if len(f.PrivateLogs) > 0 {
+				lines = append(lines, r.LogNote)
+			}
 			return f.Text, strings.Join(lines, "\n")
 		}
 	}

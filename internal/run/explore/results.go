@@ -152,7 +152,11 @@ func tellFindings(con *console.Console, project string, findings []explore.Findi
 	for i, f := range findings {
 		con.Tell("\n%2d. %s", i+1, con.Paint(f.Text, colors[f.Level]))
 		con.Tell("    %s", f.Command(project))
-		for _, line := range f.Logs {
+		lines := f.Logs
+		if _, isTerminal := console.Terminal(con.Stdout); isTerminal {
+			lines = append(lines, f.PrivateLogs...)
+		}
+		for _, line := range lines {
 			con.Tell("    %s", con.Paint(line.Node+" | "+line.Text, colors[explore.Unknown]))
 		}
 	}

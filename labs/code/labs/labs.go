@@ -62,6 +62,8 @@ type Lab struct {
 	Notes []string
 	// Warnings are about keys of the Compose file that have no effect. Notes mentions them as well.
 	Warnings diag.Problems
+	// ShowLogs is set if the user has asked for what the lab's programs print in reports and errors (see Secrets).
+	ShowLogs bool
 
 	files   fs.FS
 	answers string // name of the answers file, even if the lab.yaml is not used
@@ -93,6 +95,7 @@ func (l *Lab) Plain() bool { return l.Format == nil }
 // Spec returns the specification for runtime/lifecycle. The caller must add the IDs of the images.
 func (l *Lab) Spec() plan.Spec {
 	spec := plan.Spec{Lab: l.Slug, Source: l.Source, Project: l.Project, Contents: maps.Clone(l.Contents)}
+	spec.Secrets = l.Secrets
 	if l.Disposable() {
 		spec.Project = ForTeaching(l.Project)
 	}

@@ -76,9 +76,6 @@ func (s Spec) AddSecrets(to *redact.Filter) {
 	s.Inputs.addPasswords(to)
 }
 
-// maxSecretRows is the number of rows whose passwords a filter learns.
-const maxSecretRows = 10_000
-
 // addPasswords adds the cells of the columns that are named like credentials.
 func (in Inputs) addPasswords(to *redact.Filter) {
 	if in.CSV == "" {
@@ -96,10 +93,8 @@ func (in Inputs) addPasswords(to *redact.Filter) {
 		}
 	}
 
-	count := 0
 	for row, err := range t.rows() {
-		count++
-		if err != nil || count > maxSecretRows || columns == nil {
+		if err != nil || columns == nil {
 			return
 		}
 		for _, i := range columns {

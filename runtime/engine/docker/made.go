@@ -30,7 +30,7 @@ func madeOf(inspected container.InspectResponse) types.ServiceConfig {
 		return s
 	}
 	s.Name, s.Image, s.Labels = config.Labels[engine.LabelService], familiar(config.Image), config.Labels
-	s.Entrypoint, s.Command = config.Entrypoint, config.Cmd
+	s.Entrypoint, s.Command, s.WorkingDir = config.Entrypoint, config.Cmd, config.WorkingDir
 	s.Environment = types.NewMappingWithEquals(config.Env)
 	s.HealthCheck = checkOf(config.Healthcheck)
 	for port := range config.ExposedPorts {

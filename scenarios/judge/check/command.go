@@ -34,7 +34,7 @@ type Nodes interface {
 // Output is what a command has done.
 type Output struct {
 	Exit int
-	Text string // without space around it, and without secrets
+	Text string // without space around it, and without secrets; redact.Withheld if the lab may not be quoted
 	Raw  string // as it was printed: do not show it
 	Cut  bool   // it has printed more than MaxOutput
 	// Err is why the command did not run or end. A node that is missing, down or too slow is a failure of the lab.
@@ -103,10 +103,21 @@ func Run(ctx context.Context, nodes Nodes, c format.Command) Output {
 	}
 
 	out := Output{Exit: exit, Text: text, Raw: printed.text.String(), Cut: printed.cut, Err: err}
-	if text != Trimmed(out.Raw) {
+	if printed.secrets != nil && !printed.secrets.Quotes() {
+		out.Text = withheld(text)
+	}
+	if out.Text != Trimmed(out.Raw) {
 		out.secrets = printed.secrets
 	}
 	return out
+}
+
+// withheld returns what a message says instead of an output that it may not quote.
+func withheld(text string) string {
+	if text == "" {
+		return ""
+	}
+	return redact.Withheld
 }
 
 // reworded is an error whose message does not quote its cause.
@@ -149,14 +160,17 @@ func crashed(exit int, output string) bool {
 // Judge compares the output of a command with the expected one. If the command expects a number and prints one, it is
 // the Value of the result.
 func Judge(c format.Command, out Output) Result {
-	shown := judgeText(c, out)
+	shown := judgeText(c, out, FirstLine)
 	if out.secrets == nil {
 		return shown
 	}
 
 	out.Text = Trimmed(out.Raw)
-	r := judgeText(c, out)
-	if r.Verdict == shown.Verdict && r.Value == nil {
+	r := judgeText(c, out, FirstLine)
+	switch {
+	case !out.secrets.Quotes():
+		r = judgeText(c, out, withheld)
+	case r.Verdict == shown.Verdict && r.Value == nil:
 		r.Measured, r.Why = shown.Measured, shown.Why // filtered before they were shortened
 	}
 	hide := out.secrets.Values
@@ -164,7 +178,8 @@ func Judge(c format.Command, out Output) Result {
 	return r
 }
 
-func judgeText(c format.Command, out Output) Result {
+// judgeText judges the Text of an output. quote returns what the result shows of it.
+func judgeText(c format.Command, out Output, quote func(string) string) Result {
 	if out.Err != nil {
 		return Result{Verdict: VerdictOf(out.Err), Why: out.Err.Error()}
 	}
@@ -173,7 +188,7 @@ func judgeText(c format.Command, out Output) Result {
 		return unknown(err)
 	}
 	finding, _ := SplitReport(out.Text)
-	r := Result{Verdict: expect.Fails, Expected: fmt.Sprintf("exit code %d", c.Exit), Measured: FirstLine(finding)}
+	r := Result{Verdict: expect.Fails, Expected: fmt.Sprintf("exit code %d", c.Exit), Measured: quote(finding)}
 	if out.Exit != c.Exit {
 		r.Measured = fmt.Sprintf("exit code %d: %s", out.Exit, r.Measured)
 		r.Why = fmt.Sprintf("exit code %d instead of %d", out.Exit, c.Exit)
@@ -181,7 +196,7 @@ func judgeText(c format.Command, out Output) Result {
 	}
 	groups := match.FindStringSubmatch(out.Text)
 	if c.Number != nil {
-		return judgeNumber(*c.Number, out.Text, groups)
+		return judgeNumber(*c.Number, out.Text, groups, quote)
 	}
 	if c.Match != "" {
 		r.Expected = "output that matches " + c.Match
@@ -195,7 +210,7 @@ func judgeText(c format.Command, out Output) Result {
 }
 
 // judgeNumber judges the number in the first group of a match or, without a group, in the whole output.
-func judgeNumber(want format.Range, text string, groups []string) Result {
+func judgeNumber(want format.Range, text string, groups []string, quote func(string) string) Result {
 	r := Result{Verdict: expect.Fails, Expected: RangeWords(want)}
 	if len(groups) > 1 {
 		text = groups[1]
@@ -203,10 +218,10 @@ func judgeNumber(want format.Range, text string, groups []string) Result {
 	number, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
 	switch {
 	case groups == nil:
-		r.Why = strings.TrimSuffix("the output lacks the number: "+FirstLine(text), ": ")
-		r.Measured = strings.TrimSuffix("no number, but "+FirstLine(text), ", but ")
+		r.Why = strings.TrimSuffix("the output lacks the number: "+quote(text), ": ")
+		r.Measured = strings.TrimSuffix("no number, but "+quote(text), ", but ")
 	case err != nil || math.IsNaN(number) || math.IsInf(number, 0): // neither is a measurement, nor fits into JSON
-		r.Why = "the output is not a number: " + FirstLine(text)
+		r.Why = "the output is not a number: " + quote(text)
 		r.Measured = r.Why
 	default:
 		r.Value = &number

@@ -113,7 +113,14 @@ Calls to the outside:
   - TestAClosedCopySharesOnlyMountsWithoutSockets
   - TestACopyDoesNotReachTheHostThroughASocketInAMountedFolder
 
+Your logs:
+  - TestOnlyALabForLearnersIsQuotedUnasked
+  - TestWhatAServicePrintsStaysOnTheMachine
+  - TestEveryCommandIsSearchedForTheMarkerOrCannotSeeIt
+  - TestAReportHasNoPasswordFromAMountedFileOrARow
+
 Secrets in reports:
+  - TestAStartKnowsThePasswordInEveryRowOfAWorkload
   - TestAKeyInTheUserNameOfAURLIsSentButNotShown
   - TestTheFilterKnowsTheCredentialsInOptionsHooksAndInlineConfigs
   - TestTheFilterHidesAProjectsSecretsAndNothingElse

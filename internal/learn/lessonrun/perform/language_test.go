@@ -43,7 +43,7 @@ func (steadyLab) HealAll(context.Context) error                     { return nil
 func (steadyLab) RestoreTraffic(context.Context) error              { return nil }
 func (steadyLab) Faults(context.Context) ([]telemetry.Fault, error) { return nil, nil }
 
-func (steadyLab) Logs(context.Context, string, engine.LogSpec, io.Writer, io.Writer) error {
+func (steadyLab) PrivateLogs(context.Context, string, engine.LogSpec, io.Writer, io.Writer) error {
 	return nil
 }
 

@@ -131,10 +131,6 @@
   configs: {app.conf: "password=plum-Tiger-4471\n"}
   line: sent c2hvcDpwbHVtLVRpZ2VyLTQ0NzE=
   want: sent xxxxx
-- name: mounted files of variables
-  mounted: {.env.local: "export API_TOKEN='larkspur'\nREGION=frankfurt\n", production.env: DB_PASS=marigold}
-  line: larkspur and marigold in frankfurt
-  want: xxxxx and xxxxx in frankfurt
 - name: hexadecimal
   environment: {PASSWORD: sunshine}
   line: '\x73756e7368696e65 a73756E7368696E65 <Buffer 61 73 75 6e 73 68 69 6e 65> 73:75:6e:73:68:69:6e:65 73756e736869'

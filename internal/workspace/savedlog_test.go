@@ -1,8 +1,7 @@
-package experiment
+package workspace
 
 import (
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
@@ -10,11 +9,11 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
 
+	"github.com/ddsctl/ddsctl/internal/stored"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/redact"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/engine/fake"
-	"github.com/ddsctl/ddsctl/runtime/sandbox"
 )
 
 func TestTheSavedLogHasTheLinesOfEveryNode(t *testing.T) {
@@ -22,7 +21,7 @@ func TestTheSavedLogHasTheLinesOfEveryNode(t *testing.T) {
 	t.Cleanup(func() { _ = client.Close() })
 	var secrets redact.Filter
 	secrets.AddSetting("DB_PASSWORD", "plum-Tiger-4471")
-	file := newLogFile("shop", "origin/main (26d0b08)")
+	file := stored.NewLog("shop origin/main (26d0b08)")
 	require.Regexp(t, `^shop-origin-main-26d0b08-\d{8}-\d{6}-\w+\.log$`, filepath.Base(file))
 	require.ErrorIs(t, saveLog(ctx, client, "shop", file, secrets.Text), errNoNodes)
 
@@ -47,21 +46,11 @@ func TestTheSavedLogHasTheLinesOfEveryNode(t *testing.T) {
 }
 
 func TestTheAdviceForARemovedCopyNeedsNothingOfIt(t *testing.T) {
-	box := sandbox.Sandbox(filepath.Join(t.TempDir(), "ddsctl-tmp-abcdef"))
-	folder := box.Path(beforeFolder, "shop")
-	const kept = "the copy was removed, but its log is in shop.log"
+	cause := errors.New("failed")
+	err := hint.Log.Add(hint.Wrap(cause, "raise its pids_limit"), "`ddsctl lab logs db` shows the whole log")
 
-	for _, c := range []struct{ advice, log, want string }{
-		{"run `ddsctl lab logs db` to see the whole log; then fix the service", "shop.log", kept},
-		{"raise its pids_limit; `ddsctl lab logs db` shows the whole log", "shop.log", "raise its pids_limit; " + kept},
-		{"read the lines above; check the folder " + folder, "", "read the lines above"},
-		{"load the image; or build it", "", "load the image; or build it"},
-		{"", "shop.log", kept},
-	} {
-		cause := errors.New("failed")
-		err := afterRemoval(box, hint.Wrap(fmt.Errorf("%s: %w", folder, cause), "%s", c.advice), c.log)
-		require.Equal(t, c.want, hint.Of(err))
-		require.EqualError(t, err, string(filepath.Separator)+"shop: failed")
-		require.ErrorIs(t, err, cause)
-	}
+	require.Equal(t, "raise its pids_limit", hint.Of(withSavedLog(err, "")))
+	require.Equal(t, "raise its pids_limit; the copy was removed, but its log is in shop.log",
+		hint.Of(withSavedLog(err, "shop.log")))
+	require.ErrorIs(t, withSavedLog(err, "shop.log"), cause)
 }
