@@ -36,20 +36,28 @@ type Regrade struct {
 	Exercise   string    `json:"exercise"`
 	LabVersion string    `json:"lab_version,omitempty"`
 	Time       time.Time `json:"time"`
+	// Restored is set when a later regrading is undone. From then on, an undo must name this one.
+	Restored bool `json:"restored,omitempty"`
 }
+
+// ID identifies a regrading. All questions that one request has regraded share it.
+func (r Regrade) ID() string { return Digest([]byte(r.Time.UTC().Format(time.RFC3339Nano)))[:8] }
 
 // RegradeRequest is the body of POST /api/regrade.
 type RegradeRequest struct {
 	// Exercises lists whole labs (LAB) and single questions (LAB/EXERCISE).
 	Exercises []string `json:"exercises"`
-	// Undo takes the last regrading of them back.
-	Undo bool `json:"undo,omitempty"`
+	// Undo takes back their regrading with this ID. Without an ID, it takes back the last one, unless that is Restored.
+	Undo bool   `json:"undo,omitempty"`
+	ID   string `json:"id,omitempty"`
 	// DryRun reports what would change, and changes nothing.
 	DryRun bool `json:"dry_run,omitempty"`
 }
 
 // Regraded is what a regrading changes. `class regrade -o json` prints it, so its JSON must stay compatible.
 type Regraded struct {
+	// ID is that of the new regrading. It is "" if none was stored.
+	ID string `json:"id,omitempty"`
 	// Exercises lists the questions as LAB/EXERCISE.
 	Exercises []string     `json:"exercises"`
 	Changes   []MarkChange `json:"changes"`
@@ -103,6 +111,10 @@ type Undone struct {
 
 // The maximum numbers of characters in the reason for a mark, and in a comment.
 const maxReason, maxComment = 200, 1000
+
+// ErrTooLong is the error for a mark that is too large to be read and checked.
+var ErrTooLong = fmt.Errorf("the text is too long: the maximum is %d characters for a comment, and %d for a reason",
+	maxComment, maxReason)
 
 // Check returns an error if the points, the reason or the comment are invalid.
 func (m SetMark) Check() error {

@@ -95,6 +95,25 @@ func (e Export) Only(a class.Assignment) Export {
 	return e
 }
 
+// OnlyGroup returns the export with the students and the marks of one group. ByReason keeps the entries that concern
+// one of them, or the whole class.
+func (e Export) OnlyGroup(group string) Export {
+	e.Students = without(e.Students, func(row Row) bool { return !class.InGroup(row.Group, group) })
+	isMember := map[string]bool{}
+	for _, row := range e.Students {
+		isMember[row.ID] = true
+	}
+
+	e.Marks = without(e.Marks, func(m Mark) bool { return !isMember[m.Student] })
+	e.ByReason = without(e.ByReason, func(a class.Attention) bool {
+		if len(a.Students) == 0 {
+			return a.Student != "" && !isMember[a.Student]
+		}
+		return !slices.ContainsFunc(a.Students, func(who class.Concerned) bool { return isMember[who.Student] })
+	})
+	return e
+}
+
 // without is like slices.DeleteFunc, but leaves the list alone: several pages share an export.
 func without[T any](list []T, isUnwanted func(T) bool) []T {
 	return slices.DeleteFunc(slices.Clone(list), isUnwanted)

@@ -48,6 +48,9 @@ type Row struct {
 	Extended []string `json:"extended,omitempty"`
 }
 
+// Groups returns the student's groups.
+func (r Row) Groups() []string { return class.EachGroup(r.Group) }
+
 // Duplicate is a record that was merged into a student.
 type Duplicate struct {
 	ID   string `json:"id"`

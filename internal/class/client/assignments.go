@@ -67,16 +67,7 @@ func (c *Client) undo(ctx context.Context, path string, points *float64) (undone
 	if points != nil {
 		path += "?points=" + url.QueryEscape(fmt.Sprint(*points))
 	}
-	answer, err := c.do(ctx, http.MethodDelete, path, nil)
-	if err != nil {
-		return undone, err
-	}
-	defer func() { _ = answer.Body.Close() }()
-
-	if answer.StatusCode != http.StatusNoContent { // a server with the same protocol may not name the marks
-		err = c.decode(answer, &undone)
-	}
-	return undone, err
+	return undone, c.get(ctx, http.MethodDelete, path, nil, &undone)
 }
 
 func setMark(id, lab, exercise string) string {

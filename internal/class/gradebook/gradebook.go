@@ -195,11 +195,10 @@ func canvas(marks board.Export) (sheet.Table, []string, error) {
 		possible = append(possible, c.Worth)
 	}
 	t.Rows = append(t.Rows, possible)
-	_, shared := identifier{of: func(r board.Row) string { return r.Name }}.identified(marks.Students)
 	var missing []string
 	for _, row := range marks.Students {
 		login := cmp.Or(row.Login, row.Email)
-		if row.CanvasID+row.Number+login == "" && slices.Contains(shared, row.Label()) {
+		if row.CanvasID+row.Number+login == "" && row.Tag != "" { // the namesake may be in another group
 			missing = append(missing, row.Label())
 			continue
 		}

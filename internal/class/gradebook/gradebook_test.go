@@ -130,7 +130,8 @@ func TestTheColumnsHaveOnlyWhatIsAssigned(t *testing.T) {
 
 func TestCanvasNamesTheStudentsWhomItFindsOnlyByName(t *testing.T) {
 	f, _ := Find("canvas")
-	notes := f.Notes(marks(class.Student{ID: "1", Name: "Ada", Number: "1"}, class.Student{ID: "2", Name: "Grace"}))
+	both := marks(class.Student{ID: "1", Name: "Ada", Number: "1"}, class.Student{ID: "2", Name: "Grace"})
+	notes := f.Notes(both, false)
 	require.Equal(t, []string{"Canvas can find these students only by name, so check them there: Grace"}, notes)
 }
 

@@ -15,8 +15,9 @@ func note(text string, names []string) []string {
 	return []string{text + ": " + strings.Join(names, ", ")}
 }
 
-// Notes returns what an instructor should know about the students in a file before importing it.
-func (f Format) Notes(marks board.Export) (notes []string) {
+// Notes returns what an instructor should know about the students in a file before importing it. isEarly is
+// Request.Early.
+func (f Format) Notes(marks board.Export, isEarly bool) (notes []string) {
 	var nameOnly []string
 	unique, _ := identifier{of: func(r board.Row) string { return r.Name }}.identified(marks.Students)
 	for _, row := range unique {
@@ -25,9 +26,11 @@ func (f Format) Notes(marks board.Export) (notes []string) {
 		}
 	}
 
-	book := gradesOf(marks)
-	notes = append(notes, notesOn(marks, book.notDue, "%s is not due yet for %s, so it is empty and in no total "+
-		"(--early grades those who have started it)")...)
+	book, why := gradesOf(marks), "(--early grades those who have started it)"
+	if isEarly {
+		why = "(they have not started it)"
+	}
+	notes = notesOn(marks, book.notDue, "%s is not due yet for %s, so it is empty and in no total "+why)
 	notes = append(notes, notesOn(marks, book.excused, "%s is in no total for those who are excused from it: %s")...)
 	notes = append(notes, note("Canvas can find these students only by name, so check them there", nameOnly)...)
 	if f.Name == "canvas" && len(feedbackOf(marks)) > 0 {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/class/assign"
@@ -20,6 +21,8 @@ type Request struct {
 	Format string
 	// Assignment is the only one to export, or "" for all.
 	Assignment string
+	// Group is the only one to export, or "" for all students.
+	Group string
 	// Early also grades started work that is not due yet.
 	Early bool
 }
@@ -50,6 +53,8 @@ func (q Request) Check() error {
 		return fmt.Errorf("unknown format %.40q: use one of %s", q.Format, strings.Join(ChoiceNames(), ", "))
 	case q.Assignment != "" && q.Format == "json":
 		return errors.New("one assignment needs another format, such as moodle; in JSON, each grade names its own")
+	case q.Group != "" && q.Format == "json":
+		return errors.New("one group needs another format, such as moodle; in JSON, each student has the field group")
 	}
 	return nil
 }
@@ -62,6 +67,11 @@ func (q Request) Select(marks board.Export, assignments []class.Assignment) (boa
 			return marks, err
 		}
 		marks = marks.Only(a)
+	}
+	if q.Group != "" {
+		if marks = marks.OnlyGroup(q.Group); len(marks.Students) == 0 {
+			return marks, fmt.Errorf("no student is in the group %.40q", q.Group)
+		}
 	}
 	if q.Early {
 		marks = marks.Early()
@@ -91,7 +101,7 @@ func (q Request) File(marks board.Export) (File, error) {
 		out.Name, out.MediaType = f.File, f.Content
 		out.Students -= len(missing)
 		out.Notes = slices.Concat(note("left out, because the file would not identify them", missing),
-			f.Notes(withoutStudents(marks, missing)))
+			f.Notes(withoutStudents(marks, missing), q.Early))
 	case q.Format == "csv":
 		missing := withoutMarks(marks)
 		out.Name, out.MediaType = "class.csv", "text/csv; charset=utf-8"
@@ -108,9 +118,9 @@ func (q Request) File(marks board.Export) (File, error) {
 			"or use the format gradebook")
 	}
 
-	if q.Assignment != "" {
-		out.Name = q.Assignment + "-" + out.Name
-	}
+	isSeparator := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	parts := slices.Concat(strings.FieldsFunc(q.Group, isSeparator), strings.Fields(q.Assignment))
+	out.Name = strings.Join(append(parts, out.Name), "-")
 	out.Text = text.Bytes()
 	return out, err
 }

@@ -103,3 +103,36 @@ func TestACommentOnAnUntriedExerciseIsExportedAndChangesNoGrade(t *testing.T) {
 		require.Equal(t, before.NotDue, after.NotDue)
 	}
 }
+
+func TestAGroupsFileHasOnlyItsStudents(t *testing.T) {
+	b := lecture(class.Student{ID: "1", Name: "Ada", Number: "1", Group: "A and B"},
+		class.Student{ID: "2", Name: "Émile", Number: "2", Group: "A"},
+		class.Student{ID: "3", Name: "Émile", Group: "B"}, class.Student{ID: "4", Name: "Yan", Number: "4"})
+	b.Assign(class.Assignment{Name: "week-1", Exercises: []string{"other"}, Due: due,
+		Excused: []class.Excuse{{Student: "1"}, {Student: "2"}, {Student: "3"}}})
+	all := b.Export(due.Add(time.Hour))
+	require.NotEmpty(t, all.ByReason, "Yan has no work")
+
+	for _, format := range []string{"gradebook", "moodle", "canvas", "csv"} {
+		selected, file := export(t, Request{Format: format, Group: "b"}, all, nil)
+		require.Contains(t, string(file.Text), "Ada", format)
+		require.NotContains(t, string(file.Text), "Yan", format)
+		require.Empty(t, selected.ByReason)
+		// Canvas would give the grade to the Émile of the other group.
+		require.Equal(t, format == "gradebook", strings.Contains(string(file.Text), "Émile"), format)
+	}
+
+	_, err := Request{Format: "moodle", Group: "C"}.Select(all, nil)
+	require.ErrorContains(t, err, `no student is in the group "C"`)
+	require.ErrorContains(t, Request{Format: "json", Group: "B"}.Check(), "needs another format")
+}
+
+func TestAnEarlyExportDoesNotRecommendItsOwnFlag(t *testing.T) {
+	b, weeks := twoWeeks()
+	for _, isEarly := range []bool{false, true} {
+		_, file := export(t, Request{Format: "gradebook", Early: isEarly}, b.Export(due.Add(-time.Hour)), weeks)
+		notes := strings.Join(file.Notes, "\n")
+		require.Contains(t, notes, "not due yet")
+		require.Equal(t, !isEarly, strings.Contains(notes, "--early"), notes)
+	}
+}

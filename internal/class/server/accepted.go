@@ -38,6 +38,7 @@ func (s *Server) accept(w http.ResponseWriter, r *http.Request) {
 		s.broken(w, r, e, err)
 	default:
 		s.audit.add(e)
+		s.catchUp(r.Context()) // the page loads itself next
 		w.WriteHeader(http.StatusNoContent)
 	}
 }

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,7 +27,16 @@ type conflictError struct{ error }
 
 func conflictf(format string, args ...any) error { return conflictError{fmt.Errorf(format, args...)} }
 
-var errOutdated = conflictf("this grade has changed in the meantime, so nothing was done")
+var errOutdated = conflictf("this grade has changed in the meantime")
+
+// readMark reads a request with a grade or a comment.
+func readMark(w http.ResponseWriter, r *http.Request, into any) error {
+	err := read(w, r, maxCorrection, into)
+	if _, isTooLarge := errors.AsType[*http.MaxBytesError](err); isTooLarge {
+		return class.ErrTooLong
+	}
+	return err
+}
 
 // notCorrected responds to a correction that has failed.
 func (s *Server) notCorrected(w http.ResponseWriter, r *http.Request, e Entry, err error) {
@@ -56,7 +66,7 @@ func (s *Server) regrade(w http.ResponseWriter, r *http.Request) {
 	}
 	var report class.Regraded
 	err := s.store.ChangeRegrades(r.Context(), func(old []class.Regrade) ([]class.Regrade, error) {
-		history, questions, err := plan(slices.Clone(old), asked.Exercises)
+		history, questions, err := plan(slices.Clone(old), asked)
 		if err != nil {
 			return nil, err
 		}
@@ -70,6 +80,9 @@ func (s *Server) regrade(w http.ResponseWriter, r *http.Request) {
 		report = whole.Compare(history, questions)
 		if asked.DryRun {
 			return old, nil
+		}
+		if len(history) > len(old) {
+			report.ID = history[len(old)].ID()
 		}
 		return history, nil
 	})
@@ -93,9 +106,10 @@ func inWords(c class.MarkChange) string {
 }
 
 // withRegrade adds the questions in some labs or exercises to the history of regradings, and also returns them.
-func (s *Server) withRegrade(history []class.Regrade, names []string) (all, questions []class.Regrade, err error) {
+func (s *Server) withRegrade(history []class.Regrade, asked class.RegradeRequest,
+) (all, questions []class.Regrade, err error) {
 	now := s.options.Now().UTC()
-	for _, name := range names {
+	for _, name := range asked.Exercises {
 		found := s.options.Course.Questions(name, now)
 		switch {
 		case !s.options.Course.Covers(name):
@@ -132,24 +146,44 @@ func (s *Server) isRegraded(history []class.Regrade, q class.Regrade) bool {
 	})
 }
 
-// withoutRegrade removes the last regrading of each of some labs or exercises from the history, and returns its
-// questions.
-func withoutRegrade(history []class.Regrade, names []string) (rest, questions []class.Regrade, err error) {
-	for _, name := range names {
-		named := class.Assignment{Exercises: []string{name}}
-		var last []class.Regrade
-		for _, old := range slices.Backward(history) {
-			if named.Has(old.Lab, old.Exercise) && (last == nil || old.Time.Equal(last[0].Time)) {
-				last = slices.Insert(last, 0, old)
+// withoutRegrade removes one regrading of each of some labs or exercises from the history, and returns its questions.
+func withoutRegrade(history []class.Regrade, asked class.RegradeRequest) (rest, questions []class.Regrade, err error) {
+	undone, restored := map[int]bool{}, map[int]bool{} // by position in the history
+	for _, name := range asked.Exercises {
+		named, id, isFound := class.Assignment{Exercises: []string{name}}, asked.ID, false
+		for i, old := range slices.Backward(history) {
+			if !named.Has(old.Lab, old.Exercise) {
+				continue
+			}
+
+			id = cmp.Or(id, old.ID())
+			switch {
+			case old.ID() == id && old.Restored && asked.ID == "":
+				return nil, nil, conflictf("the last regrading of %s is already undone; to undo the one of %s too: "+
+					"ddsctl class regrade %s --undo --id %s", name, old.Time.Format("2 Jan 15:04 MST"), name, id)
+			case old.ID() == id:
+				undone[i], isFound = true, true
+			case isFound:
+				restored[i] = true
 			}
 		}
-		if last == nil {
+		if id == "" {
 			return nil, nil, refusef("%.140s was not graded again, so there is nothing to undo", name)
 		}
-		history = slices.DeleteFunc(history, func(old class.Regrade) bool { return slices.Contains(last, old) })
-		questions = append(questions, last...)
 	}
-	return history, questions, nil
+	if len(undone) == 0 {
+		return nil, nil, conflictf("these exercises have no regrading %.20q, or it is already undone", asked.ID)
+	}
+
+	for i, old := range history {
+		old.Restored = old.Restored || restored[i]
+		if undone[i] {
+			questions = append(questions, old)
+		} else {
+			rest = append(rest, old)
+		}
+	}
+	return rest, questions, nil
 }
 
 // judgedBoard returns the whole class, after its evidence has been judged.

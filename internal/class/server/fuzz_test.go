@@ -43,8 +43,8 @@ func FuzzAPI(f *testing.F) {
 	names := strings.NewReplacer("ME", eve.ID, "OTHER", ada.ID, "TOKEN", r.tokens.Join)
 	f.Fuzz(func(t *testing.T, method byte, path, body string, known bool) {
 		ask, err := http.NewRequestWithContext(t.Context(), methods[int(method)%len(methods)], "http://class"+names.Replace(path), strings.NewReader(names.Replace(body)))
-		if err != nil || ask.URL.Path == "/live" {
-			return // not a valid request, or one that does not end
+		if err != nil {
+			return // not a valid request
 		}
 		if known {
 			ask.Header.Set("Authorization", "Bearer "+eve.bearer)

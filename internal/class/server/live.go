@@ -160,7 +160,7 @@ func (l *live) wake() {
 	l.changed = make(chan struct{})
 }
 
-// end ends all requests that are watching.
+// end ends all downloads.
 func (l *live) end() { close(l.ended) }
 
 // wait waits until the class has been read for the first time.
@@ -194,13 +194,6 @@ func (l *live) read(use func(*board.Board)) {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	use(l.board)
-}
-
-// state returns the current state, and a channel that is closed when it changes.
-func (l *live) state() (version uint64, changed <-chan struct{}) {
-	l.mu.RLock()
-	defer l.mu.RUnlock()
-	return l.version, l.changed
 }
 
 func (l *live) view() (view board.View, version uint64, stale bool) {

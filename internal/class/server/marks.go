@@ -93,7 +93,7 @@ func (s *Server) changeMarks(ctx context.Context, at place, change func() error,
 func (s *Server) setMark(w http.ResponseWriter, r *http.Request) {
 	e := Entry{Action: "mark", Actor: instructor, About: about(r), Address: address(r), Outcome: done}
 	var m class.SetMark
-	if err := read(w, r, maxCorrection, &m); err != nil {
+	if err := readMark(w, r, &m); err != nil {
 		s.malformed(w, r, e, err)
 		return
 	}
@@ -113,7 +113,7 @@ func (s *Server) setMark(w http.ResponseWriter, r *http.Request) {
 func (s *Server) saveFeedback(w http.ResponseWriter, r *http.Request) {
 	e := Entry{Action: "mark", Actor: instructor, About: about(r), Address: address(r), Outcome: done}
 	var asked feedback
-	if err := read(w, r, maxCorrection, &asked); err != nil {
+	if err := readMark(w, r, &asked); err != nil {
 		s.malformed(w, r, e, err)
 		return
 	}

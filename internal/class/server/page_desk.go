@@ -99,14 +99,3 @@ func (s *Server) home(w http.ResponseWriter, r *http.Request) {
 		Board:         deskBoardOf(now, r.URL.Query()),
 	})
 }
-
-// boardPart is the part of the page that changes.
-func (s *Server) boardPart(w http.ResponseWriter, r *http.Request) {
-	if !s.instructor(r) {
-		s.fail(w, http.StatusUnauthorized, "only the instructor may do this")
-		return
-	}
-	if now := s.live.summary(); !unchanged(w, r, now.version) {
-		s.render(w, http.StatusOK, "board.html", deskBoardOf(now, r.URL.Query()))
-	}
-}

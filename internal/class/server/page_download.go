@@ -18,8 +18,8 @@ type gradesPage struct {
 	Version uint64
 	Stale   bool
 	gradebook.Request
-	Formats     []gradebook.Choice
-	Assignments []class.Assignment
+	Formats             []gradebook.Choice
+	Assignments, Groups []string
 
 	Result    gradebook.File
 	Attention []class.Attention
@@ -33,6 +33,7 @@ func requestOf(query url.Values, defaultFormat string) gradebook.Request {
 	return gradebook.Request{
 		Format:     cmp.Or(query.Get("format"), defaultFormat),
 		Assignment: query.Get("assignment"),
+		Group:      query.Get("group"),
 		Early:      query.Get("early") != "",
 	}
 }
@@ -53,8 +54,13 @@ func (s *Server) fileOf(q gradebook.Request, all board.Export) (marks board.Expo
 func (s *Server) gradesPage(r *http.Request, now summary, all board.Export) gradesPage {
 	page := gradesPage{
 		Class: s.live.kept().Name, Version: now.version, Stale: now.stale,
-		Request: requestOf(r.URL.Query(), "gradebook"), Formats: gradebook.Choices(), Assignments: now.view.Assignments,
+		Request: requestOf(r.URL.Query(), "gradebook"), Formats: gradebook.Choices(),
 	}
+	for _, a := range now.view.Assignments {
+		page.Assignments = append(page.Assignments, a.Name)
+	}
+	page.Assignments = withChosen(page.Assignments, page.Assignment)
+	page.Groups = withChosen(groupsOf(now.view.Students), page.Group)
 
 	marks, file, err := s.fileOf(page.Request, all)
 	if err != nil {

@@ -24,6 +24,9 @@ func TestWhatTheInstructorTypesIsStoredOrVisiblyNot(t *testing.T) {
 		{"the text outlasts the server and the student", keepsTextWithoutAServer},
 		{"the text outlasts the login, and the source does not", keepsTextWithoutALogin},
 		{"a repeated undo takes back one grade", undoesOneGrade},
+		{"an unconfirmed undo is repeated for the same grade", repeatsAnUnconfirmedUndo},
+		{"notes end when the grade changes", clearsOutdatedNotes},
+		{"nothing can be typed if a script is missing", locksTheFormWithoutItsScript},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWeek(t, b)
@@ -99,6 +102,7 @@ func keepsRefusedText(t *testing.T, w week) {
 		{"good", "one", "generous", "a grade needs points"},
 		{"good", "1", " ", "needs a reason"},
 		{long, "1", "fair", "has 1001 characters, and the maximum is 1000"},
+		{strings.Repeat(long, 30), "1", "fair", "the maximum is 1000 characters for a comment"},
 		{"go\u00adod", "1", "fair", "invisible character U+00AD at position 3"},
 	} {
 		b.types(strict+"[name=comment]", c.comment)
@@ -234,7 +238,7 @@ func undoesOneGrade(t *testing.T, w week) {
 	b.until(points, "1 of 2") // the worst moment for a repetition
 	b.enter()
 	b.shows(row+".done", "Undid the grade 2 of 2 points (a long reason")
-	b.shows(row+".done", "The earlier grade 1 of 2 points")
+	b.shows(row+".done", "That restored the grade 1 of 2 points")
 	code, _ := w.try(w.browser(), w.tokens.Instructor, request{"DELETE", sent, ""})
 	require.Equal(t, http.StatusConflict, code)
 	b.reload()
@@ -257,4 +261,99 @@ func undoesOneGrade(t *testing.T, w week) {
 	b.click(row+".done button", 1) // enters the first of the two again
 	b.click(strict+"> button", 1)
 	b.until(points, "1 of 2")
+}
+
+// breaksNextUndo makes the page's next undo fail as if the connection broke, before or after it reaches the server.
+func (b *browser) breaksNextUndo(isReceived bool) {
+	b.value(fmt.Sprintf(`{ const real = fetch; window.fetch = async (address, options) => {
+		if (options.method !== "DELETE") return real(address, options);
+		window.fetch = real;
+		if (%t) await real(address, options);
+		throw new TypeError("Failed to fetch");
+	} }`, isReceived))
+}
+
+func repeatsAnUnconfirmedUndo(t *testing.T, w week) {
+	b, row := w.b, rowOf("strict")
+	undo := row + "[data-key=undo]"
+	for _, grade := range []float64{0.4, 0.5, 0.6} {
+		w.colleagueSets(class.SetMark{Points: grade, Reason: "oral"})
+	}
+	w.visit("/student/" + zoe)
+	b.shows(undo, "0.6 of 2")
+
+	b.breaksNextUndo(true)
+	b.click(undo, 1)
+	b.shows(row+".done .failed", "has not confirmed “Undo the grade 0.6 of 2”")
+	b.shows(undo, "0.5 of 2")
+	b.fits("unconfirmed")
+	b.click(undo, 1)
+	require.Equal(t, []string{"confirm"}, b.takeDialogs(true))
+	b.click(row+".done .failed button", 1)
+	b.shows(row+".done .failed", "Nothing was changed: this grade is already undone")
+	require.Equal(t, "0.5|oral|", w.stored(zoe))
+
+	b.breaksNextUndo(false)
+	b.click(undo, 1)
+	b.shows(row+".done .failed", "has not confirmed")
+	require.Equal(t, "0.5|oral|", w.stored(zoe))
+	b.click(row+".done .failed button", 1)
+	b.shows(row+".done", "Undid the grade 0.5 of 2")
+	require.Equal(t, "0.4|oral|", w.stored(zoe))
+	require.Equal(t, "null", b.value(fmt.Sprintf("String(document.querySelector(%q))", row+".failed")))
+}
+
+func clearsOutdatedNotes(t *testing.T, w week) {
+	b, row := w.b, rowOf("strict")
+	undo := row + "[data-key=undo]"
+	w.colleagueSets(class.SetMark{Points: 1, Reason: "first"})
+	w.colleagueSets(class.SetMark{Points: 2, Reason: "second"})
+	w.opensForm()
+	b.shows(undo, "2 of 2")
+	b.click(undo, 1)
+	b.shows(row+".done", "That restored the grade 1 of 2")
+	w.passes(zoe, "rotate", 2)
+	b.shows(rowOf("rotate")+".result", "Passed")
+	require.Contains(t, b.value(textOf(row+".done")), "Undid", "another change leaves the note alone")
+
+	w.colleagueSets(class.SetMark{Points: 0, Reason: "copied"})
+	b.shows(undo, "0 of 2")
+	require.Empty(t, b.value(textOf(row+".done")))
+
+	b.takeDialogs(true)
+	b.breaksNextUndo(false)
+	b.click(undo, 1)
+	b.shows(row+".done .failed", "has not confirmed")
+	b.types(strict+"[name=comment]", "see me")
+	b.enter()
+	b.shows(strict+".outcome", "Saved the comment.")
+	require.Empty(t, b.value(textOf(row+".done")))
+}
+
+func locksTheFormWithoutItsScript(t *testing.T, w week) {
+	const warning = `String(document.querySelector("#scriptless")?.checkVisibility({visibilityProperty: true}))`
+	b := w.b
+	w.failsStrict(zoe)
+	b.shows("#stuck", "Zoë")
+	block := func(urls ...string) {
+		b.call("Network.setBlockedURLs", map[string]any{"urls": append([]string{}, urls...)}, nil)
+	}
+	defer block()
+
+	for _, path := range []string{"/student/" + zoe, "/student/" + zoe + "/source/" + sidecar + "/strict"} {
+		field := "[data-send$=strict] [name=comment]"
+		block("*/static/send.js")
+		b.open(w.link.Server+path, warning, "true")
+		b.types(field, "lost")
+		require.Empty(t, b.value(valueOf(field)))
+		require.Equal(t, "null", b.value(`String(document.querySelector("#board :is(input, button):enabled"))`))
+		b.fits("scriptless")
+
+		block()
+		b.reload()
+		require.Equal(t, "undefined", b.value(warning))
+		b.types(field, "kept")
+		require.Equal(t, "kept", b.value(valueOf(field)))
+	}
+	w.visit("/")
 }

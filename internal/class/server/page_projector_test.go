@@ -56,7 +56,9 @@ func TestTheProjectorsLinkShowsNoNamesAndOpensNothingElse(t *testing.T) {
 	for _, hidden := range []string{"emil", "000000000000", "0047", token, r.tokens.Join, r.tokens.Instructor} {
 		require.NotContains(t, text, hidden)
 	}
-	for _, path := range []string{"/board", "/live", "/api/roster", "/api/export", "/api/export?format=gradebook", "/api/students/0000000000000001"} {
+	for _, path := range []string{
+		"/api/roster", "/api/export", "/api/export?format=gradebook", "/api/students/0000000000000001",
+	} {
 		code, _ := r.try(web, "", request{"GET", path, ""})
 		require.Equal(t, http.StatusUnauthorized, code, path)
 		code, _ = r.try(web, token, request{"GET", path, ""})
@@ -122,7 +124,7 @@ func TestAPageThatIsUpToDateIsNotSentAgain(t *testing.T) {
 		version, _, _ = strings.Cut(version, `"`)
 		return strings.Contains(text, "Ada")
 	}, time.Minute, 10*time.Millisecond)
-	for _, path := range []string{"/", "/board", "/projector"} {
+	for _, path := range []string{"/", "/projector"} {
 		ask, err := http.NewRequestWithContext(t.Context(), http.MethodGet, r.link.Server+path+"?since="+version, nil)
 		require.NoError(t, err)
 		ask.Header.Set("Authorization", "Bearer "+r.tokens.Instructor)

@@ -18,9 +18,10 @@ type studentPage struct {
 	Version uint64
 	Stale   bool
 	Found   bool
-	Row     board.Row
-	Due     []board.Due
-	Labs    []studentLab
+	// Row is the student. If the record was merged, it is the student who has the work, and Found is false.
+	Row  board.Row
+	Due  []board.Due
+	Labs []studentLab
 }
 
 type studentLab struct {
@@ -97,6 +98,10 @@ func (s *Server) studentView(w http.ResponseWriter, r *http.Request) {
 	rows := slices.Concat(now.view.Students, now.view.Dropped)
 	i := slices.IndexFunc(rows, func(row board.Row) bool { return row.ID == id })
 	if i < 0 {
+		record, _ := s.live.student(id)
+		if into := slices.IndexFunc(rows, func(row board.Row) bool { return row.ID == record.MergedInto }); into >= 0 {
+			out.Row = rows[into]
+		}
 		s.render(w, http.StatusNotFound, "student.html", out)
 		return
 	}

@@ -34,10 +34,7 @@ type table struct {
 // tableOf selects among rows, which are sorted by name. It changes them.
 func tableOf(rows []deskRow, query url.Values) table {
 	t := table{Find: query.Get("find"), sort: cmp.Or(query.Get("sort"), "name"), order: "ascending"}
-	t.Group, t.Groups = query.Get("group"), groupsOf(rows)
-	if t.Group != "" && !slices.Contains(t.Groups, t.Group) { // the menu must show what selects the rows
-		t.Groups = append(t.Groups, t.Group)
-	}
+	t.Group, t.Groups = query.Get("group"), withChosen(groupsOf(rows), query.Get("group"))
 	matches := t.search()
 	rows = slices.DeleteFunc(rows, func(r deskRow) bool {
 		isInGroup := t.Group == "" || class.InGroup(r.Group, t.Group)
@@ -65,13 +62,22 @@ func tableOf(rows []deskRow, query url.Values) table {
 }
 
 // groupsOf returns the groups of some students, sorted and each in one spelling.
-func groupsOf(rows []deskRow) (groups []string) {
+func groupsOf[Row interface{ Groups() []string }](rows []Row) (groups []string) {
 	for _, r := range rows {
-		groups = append(groups, class.EachGroup(r.Group)...)
+		groups = append(groups, r.Groups()...)
 	}
 	compare := func(x, y string) int { return strings.Compare(class.FoldGroup(x), class.FoldGroup(y)) }
 	slices.SortStableFunc(groups, compare)
 	return slices.CompactFunc(groups, func(x, y string) bool { return compare(x, y) == 0 })
+}
+
+// withChosen returns the options of a menu. They include the chosen one even if it no longer exists, because the menu
+// must show what the page selects.
+func withChosen(options []string, chosen string) []string {
+	if chosen == "" || slices.Contains(options, chosen) {
+		return options
+	}
+	return append(options, chosen)
 }
 
 // search returns the test for the text in the search field. The name of a group, with or without the word "group",

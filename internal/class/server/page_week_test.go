@@ -182,6 +182,9 @@ func TestAnInstructorsWeekInABrowser(t *testing.T) {
 		try  func(*testing.T, week)
 	}{
 		{"a download names what it lacks", downloadsGrades},
+		{"a download has the chosen group", downloadsAGroup},
+		{"a removed assignment stays in the menu of the download", showsARemovedAssignment},
+		{"a merged record leads to its work", leadsToTheMergedWork},
 		{"a page is current after a restart", survivesARestart},
 		{"a stuck student gets help", helpsAStudent},
 		{"the projector counts what is assigned", projectsWhatIsAssigned},
@@ -326,6 +329,10 @@ func projectsWhatIsAssigned(t *testing.T, w week) {
 	require.Equal(t, "the-other-door,price-of-a-handshake,strict,rotate,mutual",
 		w.b.value(`[...document.querySelectorAll(".part .name")].map((e) => e.innerText).join()`))
 	w.b.fits("projector")
+
+	w.b.screen(360, 720, "light")
+	const size = `((text) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a)`
+	require.Equal(t, "true", w.b.value(size+`(document.querySelector(".chart .to")) >= 12`))
 }
 
 func hidesAClosedLink(t *testing.T, w week) {
@@ -365,7 +372,7 @@ func logsOutAndIn(t *testing.T, w week) {
 	b.call("Network.getCookies", nil, &jar)
 	require.Len(t, jar.Cookies, 1)
 	copyOpens := func() bool {
-		ask, err := http.NewRequestWithContext(t.Context(), http.MethodGet, w.link.Server+"/board", nil)
+		ask, err := http.NewRequestWithContext(t.Context(), http.MethodGet, w.link.Server+"/api/roster", nil)
 		require.NoError(t, err)
 		ask.AddCookie(&http.Cookie{Name: jar.Cookies[0].Name, Value: jar.Cookies[0].Value})
 		answer, err := w.browser().Do(ask)

@@ -70,15 +70,9 @@ func TestTheInstructorLogsInBehindAProxy(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, answer.StatusCode)
 	require.Contains(t, answer.Header.Get("Set-Cookie"), "__Host-class=")
 	require.Contains(t, answer.Header.Get("Set-Cookie"), "Secure")
-
-	live, err := web.Get(base + "/live")
-	require.NoError(t, err)
-	defer live.Body.Close()
-	require.Equal(t, http.StatusOK, live.StatusCode)
-	require.Equal(t, "no", live.Header.Get("X-Accel-Buffering"), "nginx holds events back without this")
 }
 
-func TestThePageUpdatesItselfAlthoughAProxyHoldsTheEventsBack(t *testing.T) {
+func TestThePageUpdatesItselfAlthoughAProxyHoldsResponsesBack(t *testing.T) {
 	// Browsers send less about the origin of a form if the address is neither HTTPS nor this machine.
 	r, base, _ := behindProxy(t, "class.test", false, true)
 	b := openBrowser(t)

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,11 +18,16 @@ import (
 // variable is a part of a route that the client chooses, such as {student}.
 var variable = regexp.MustCompile(`\{[^$}]*\}`)
 
-// TestEveryReleasedRouteIsServed checks that the server has every route that a checkpoint lists.
+// removedRoutes served only earlier versions of the pages. The changelog has the step for each.
+var removedRoutes = []string{"GET /board", "GET /live", "GET /projector/live"}
+
+// TestEveryReleasedRouteIsServed checks that the server has every other route that a checkpoint lists.
 func TestEveryReleasedRouteIsServed(t *testing.T) {
 	lists, err := filepath.Glob("../../../testdata/released/*/routes.json")
 	require.NoError(t, err)
 	require.NotEmpty(t, lists)
+	changelog, err := os.ReadFile("../../../CHANGELOG.md")
+	require.NoError(t, err)
 	mux := new(Server).routes()
 	for _, list := range lists {
 		text, err := os.ReadFile(list)
@@ -30,6 +36,10 @@ func TestEveryReleasedRouteIsServed(t *testing.T) {
 		require.NoError(t, json.Unmarshal(text, &routes))
 		require.NotEmpty(t, routes["internal/class/server"])
 		for _, pattern := range routes["internal/class/server"] {
+			if slices.Contains(removedRoutes, pattern) {
+				require.Contains(t, string(changelog), "`"+pattern+"`")
+				continue
+			}
 			method, path, _ := strings.Cut(pattern, " ")
 			request := httptest.NewRequest(method, variable.ReplaceAllString(strings.ReplaceAll(path, "{$}", ""), "x"), nil)
 			if _, now := mux.Handler(request); variable.ReplaceAllString(now, "{}") != variable.ReplaceAllString(pattern, "{}") {
@@ -45,10 +55,10 @@ func TestTheInstructorLogsOut(t *testing.T) {
 	login, err := web.PostForm(r.link.Server+"/login", url.Values{"token": {r.tokens.Instructor}})
 	require.NoError(t, err)
 	require.NoError(t, login.Body.Close())
-	code, _ := r.try(web, "", request{"GET", "/board", ""})
+	code, _ := r.try(web, "", request{"GET", "/api/roster", ""})
 	require.Equal(t, http.StatusOK, code)
 	code, _ = r.try(web, "", request{"POST", "/logout", ""})
 	require.Equal(t, http.StatusSeeOther, code)
-	code, _ = r.try(web, "", request{"GET", "/board", ""})
+	code, _ = r.try(web, "", request{"GET", "/api/roster", ""})
 	require.Equal(t, http.StatusUnauthorized, code)
 }

@@ -69,7 +69,6 @@ var (
 const (
 	maxConnections  = 4096
 	maxHeaderSize   = 16 << 10
-	maxWatchers     = 64 // open streams of events
 	answerTimeout   = 30 * time.Second
 	shutdownTimeout = 10 * time.Second
 	maxSubmissions  = 5_000 // per student
@@ -79,18 +78,17 @@ const (
 
 // Server serves one class.
 type Server struct {
-	options  Options
-	store    *store.Store
-	live     *live
-	judges   *store.JudgementQueue // nil if evidence is not graded
-	audit    *audit
-	errors   *log.Logger
-	address  *buckets
-	student  *buckets
-	failure  *buckets
-	watchers chan struct{}
-	secure   bool
-	handler  http.Handler
+	options Options
+	store   *store.Store
+	live    *live
+	judges  *store.JudgementQueue // nil if evidence is not graded
+	audit   *audit
+	errors  *log.Logger
+	address *buckets
+	student *buckets
+	failure *buckets
+	secure  bool
+	handler http.Handler
 }
 
 // New returns a server for the class in a store. Prepare must have created the class.
@@ -118,12 +116,11 @@ func New(s *store.Store, options Options) *Server {
 	out := &Server{
 		judges:  judging,
 		options: options, store: s, live: newLive(options.Course, options.Now),
-		errors:   log.New(options.Errors, "", log.LstdFlags),
-		address:  newBuckets(or(options.Address, defaultAddress), options.Now),
-		student:  newBuckets(or(options.Student, defaultStudent), options.Now),
-		failure:  newBuckets(or(options.Failure, defaultFailure), options.Now),
-		watchers: make(chan struct{}, maxWatchers),
-		secure:   options.Certificate != nil || strings.HasPrefix(options.url(), "https://"),
+		errors:  log.New(options.Errors, "", log.LstdFlags),
+		address: newBuckets(or(options.Address, defaultAddress), options.Now),
+		student: newBuckets(or(options.Student, defaultStudent), options.Now),
+		failure: newBuckets(or(options.Failure, defaultFailure), options.Now),
+		secure:  options.Certificate != nil || strings.HasPrefix(options.url(), "https://"),
 	}
 	out.audit = &audit{out: options.Audit, now: options.Now, broken: func(err error) {
 		if !options.Local { // a single command reports it at its end
@@ -138,7 +135,7 @@ func New(s *store.Store, options Options) *Server {
 
 // Run serves requests on a listener until ctx ends. Then it waits for running requests and closes the listener.
 func (s *Server) Run(ctx context.Context, listener net.Listener) error {
-	// This context ends requests on shutdown. Otherwise streams of events would delay it.
+	// Running requests may finish after ctx has ended.
 	base, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
 	following, unfollow := context.WithCancel(ctx)

@@ -83,8 +83,6 @@ func TestNobodyReachesAnothersRecord(t *testing.T) {
 		{"GET", "/api/standing", ""},
 		{"PUT", "/api/assignments/one", `{"name":"one","exercises":["cache"],"late":0}`},
 		{"DELETE", "/api/assignments/one", ""},
-		{"GET", "/board", ""},
-		{"GET", "/live", ""},
 	}
 	for who, bearer := range map[string]string{
 		"another student": eve.bearer, "nobody": "", "with the join token": r.tokens.Join,
@@ -331,30 +329,6 @@ func TestNewTokensVoidTheOldOnesAndKeepTheStudents(t *testing.T) {
 	require.Equal(t, "Systems <b>101</b>", kept.Name)
 	require.True(t, fresh.Known(kept))
 	require.False(t, r.tokens.Known(kept))
-}
-
-func TestAPageThatWatchesIsToldOfChanges(t *testing.T) {
-	r := serve(t, nil)
-	web := r.browser()
-	login, err := web.PostForm(r.link.Server+"/login", url.Values{"token": {r.tokens.Instructor}})
-	require.NoError(t, err)
-	require.NoError(t, login.Body.Close())
-	answer, err := web.Get(r.link.Server + "/live")
-	require.NoError(t, err)
-	defer answer.Body.Close()
-	require.Equal(t, "text/event-stream", answer.Header.Get("Content-Type"))
-	next := func() string {
-		b := make([]byte, 1000)
-		n, err := answer.Body.Read(b)
-		require.NoError(t, err)
-		return string(b[:n])
-	}
-	require.Contains(t, next(), "event: board")
-	r.join("Ada")
-	require.Contains(t, next(), "event: board")
-	code, text := r.try(web, "", request{"GET", "/board", ""})
-	require.Equal(t, 200, code)
-	require.Contains(t, text, "Ada")
 }
 
 func TestABackupOverTheAPIMakesTheClassAgain(t *testing.T) {

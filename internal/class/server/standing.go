@@ -65,7 +65,7 @@ func checkStanding(changes []class.Extension) error {
 func (s *Server) markAll(w http.ResponseWriter, r *http.Request) {
 	e := Entry{Action: "mark", Actor: instructor, Address: address(r), Outcome: done}
 	var m class.SetMark
-	if err := read(w, r, maxCorrection, &m); err != nil {
+	if err := readMark(w, r, &m); err != nil {
 		s.malformed(w, r, e, err)
 		return
 	}

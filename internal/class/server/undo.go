@@ -61,7 +61,7 @@ func (s *Server) undo(ctx context.Context, marks undoable, query url.Values) (un
 func checkNamed(m *class.SetMark, query url.Values) error {
 	switch {
 	case query.Has("set") && (m == nil || m.ID() != query.Get("set")):
-		return errOutdated
+		return conflictf("this grade is already undone or was replaced")
 	case m == nil:
 		return errNoMark
 	case !query.Has("points"):

@@ -10,6 +10,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/class"
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
+	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/console/output"
 	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/lib/quote"
@@ -39,6 +40,9 @@ needs --yes.
 It refuses if the choices have changed so that a stored answer would refer to a
 different choice. To accept several choices, write a list: answer: [b, c].
 
+--undo takes back the last regrading, and changes nothing if you repeat it. To
+undo the one before it too, add the --id that the repeated command prints.
+
 ` + instructorWords,
 		Example: `  ddsctl class regrade join-barrier/straggler --dry-run     show who gains and loses
   ddsctl class regrade join-barrier/straggler
@@ -46,13 +50,17 @@ different choice. To accept several choices, write a list: answer: [b, c].
 		Args:              command.Positional(cobra.MinimumNArgs(1)),
 		ValidArgsFunction: command.CompleteFirst(command.CompleteSlugs),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if cmd.Flags().Changed("id") && (!o.Undo || o.ID == "") {
+				return exit.Usagef("--id names a regrading to take back: use --undo --id ID")
+			}
 			o.Exercises = args
 			return classRegrade(cmd.Context(), con, o)
 		},
 	}
 	dataFlag(cmd, &o.data)
 	cmd.Flags().BoolVar(&o.DryRun, "dry-run", false, "only show what would change")
-	cmd.Flags().BoolVar(&o.Undo, "undo", false, "undo the last regrade")
+	cmd.Flags().BoolVar(&o.Undo, "undo", false, "undo the last regrading")
+	cmd.Flags().StringVar(&o.ID, "id", "", "with --undo, the `ID` of the regrading to undo")
 	cmd.Flags().BoolVar(&o.yes, "yes", false, "do not ask for confirmation")
 	command.Excludes(cmd, "dry-run", "yes")
 	command.FormatFlag(cmd, con)
@@ -88,11 +96,14 @@ func classRegrade(ctx context.Context, con *console.Console, o classRegradeOptio
 			return err
 		}
 	}
-	if o.Undo {
+	switch {
+	case o.Undo:
 		con.Say("the regrading is undone: %s", gainsAndLosses(report))
-	} else {
-		con.Say("graded again: %s; to take it back: ddsctl class regrade %s --undo",
-			gainsAndLosses(report), quote.Words(o.Exercises...))
+	case report.ID == "":
+		con.Say("graded again: %s", gainsAndLosses(report))
+	default:
+		con.Say("graded again: %s; to take it back: ddsctl class regrade %s --undo --id %s",
+			gainsAndLosses(report), quote.Words(o.Exercises...), report.ID)
 	}
 	return nil
 }

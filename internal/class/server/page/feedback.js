@@ -204,10 +204,6 @@ export function startFeedback() {
   });
   addEventListener("beforeunload", (event) => hasDrafts() && event.preventDefault());
 
-  // The instructor may have started to type before this script was loaded.
-  for (const form of forms()) {
-    for (const [part, { fields }] of Object.entries(parts)) {
-      if (fields.some((name) => form.elements[name].value !== form.elements[name].defaultValue)) edit(form, part);
-    }
-  }
+  document.getElementById("controls").disabled = false;
+  document.getElementById("scriptless").remove();
 }

@@ -28,8 +28,7 @@ function closeMenus(node) {
 function describeDownload(event) {
   const form = event.target.closest("#export");
   if (!form) return;
-  const { format, assignment, early } = form.elements;
-  ask({ format: format.value, assignment: assignment.value, early: early.checked ? "on" : "" });
+  ask({ early: "", ...Object.fromEntries(new FormData(form)) });
 }
 
 export function startTable() {
