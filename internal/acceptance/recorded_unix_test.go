@@ -5,11 +5,13 @@ package acceptance
 import (
 	"net/http"
 	"net/http/cookiejar"
+	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -147,6 +149,32 @@ func TestWithoutAnEngineALessonIsRecordedAndEarnsNothing(t *testing.T) {
 	stored, err := os.ReadDir(home)
 	require.NoError(t, err)
 	assert.Empty(t, stored)
+}
+
+func TestALessonIsReplayedOnRequestWithoutAskingTheEngine(t *testing.T) {
+	t.Parallel()
+	var requests atomic.Int32
+	engine := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { requests.Add(1) }))
+	defer engine.Close()
+	home := t.TempDir()
+	start := withoutEngine(t, home, "DOCKER_HOST=tcp://"+engine.Listener.Addr().String())
+
+	for lab, line := range map[string]string{"sharded-redis": "learn --replay", "topz": "learn --replay topz"} {
+		s := start(strings.Fields(line)...)
+		s.sees("RECORDING", "(?i)"+strings.ReplaceAll(lab, "-", " "))
+		s.press("q")
+		s.waitFor("`ddsctl learn --replay " + lab + "`")
+		require.Zero(t, s.end())
+	}
+	assert.Zero(t, requests.Load())
+
+	require.Zero(t, start("lab", "init", "topz", "./mine").end())
+	s := start("learn", "--replay", "./mine")
+	s.waitFor("has no recording")
+	assert.Equal(t, 1, s.end())
+
+	start("lab", "status", "topz").end()
+	assert.NotZero(t, requests.Load(), "other commands ask this engine")
 }
 
 // skipToTheLastSlide skips the rest of a recorded lesson, and returns what Enter does then.

@@ -60,4 +60,8 @@ func addHabits(root *cobra.Command) {
 		"`ddsctl lab list` lists labs, `ddsctl lab status` nodes, and `ddsctl fault list` faults")
 	command.Instead(root, "compare",
 		"`ddsctl experiment` compares designs, and `ddsctl traffic compare` compares saved traffic reports")
+	for _, name := range []string{"demo", "replay"} {
+		command.Instead(root, name, "`ddsctl learn --replay` plays a recorded lesson, "+
+			"and `ddsctl dash --replay LAB` shows a recording in the dashboard; neither needs Docker")
+	}
 }

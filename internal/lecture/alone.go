@@ -13,6 +13,7 @@ import (
 
 	"github.com/ddsctl/ddsctl/internal/learn/course"
 	"github.com/ddsctl/ddsctl/internal/learn/labenv"
+	"github.com/ddsctl/ddsctl/internal/learn/recording/builtin"
 	"github.com/ddsctl/ddsctl/internal/learn/review"
 	"github.com/ddsctl/ddsctl/internal/lecture/slide"
 	"github.com/ddsctl/ddsctl/internal/workspace"
@@ -83,6 +84,11 @@ func newRecordedLesson(ctx context.Context, slug string, now func() time.Time) (
 	if err != nil {
 		return nil, err
 	}
+	if !builtin.Has(slug) || lab.ClassVersion() != "" { // the slides would give away a class's own answers
+		return nil, fmt.Errorf("%s has no recording, because it is not one of ddsctl's own lessons; "+
+			"`ddsctl lab list` lists those", slug)
+	}
+
 	steps := lesson.Of(lab.Guide(), lab.Format)
 	l, err := newLecture([]selection{{lab: lab, steps: steps}}, "", now)
 	if err != nil {

@@ -2,6 +2,7 @@
 package learn
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"os"
@@ -10,7 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/ddsctl/ddsctl/internal/cli/command"
+	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/internal/learn/course"
+	"github.com/ddsctl/ddsctl/internal/learn/curriculum"
 	"github.com/ddsctl/ddsctl/internal/learn/recording/builtin"
 	"github.com/ddsctl/ddsctl/internal/lecture"
 	"github.com/ddsctl/ddsctl/internal/workspace"
@@ -18,7 +21,7 @@ import (
 
 // NewCommand returns `ddsctl learn`, which shows its lessons on the given screen.
 func NewCommand(ws *workspace.Workspace, screen course.Screen) *cobra.Command {
-	var restart, plain, trust, patterns bool
+	var restart, plain, trust, patterns, replay bool
 	cmd := &cobra.Command{
 		Use:   "learn [LAB|DIR]",
 		Short: "Work through a lab step by step, in one terminal",
@@ -34,11 +37,13 @@ choose any lesson, programming exercise or incident. There, Enter opens the
 lesson of the lab that is running, or else the next one. If the output is not a
 terminal, it prints all steps.
 
-Without an engine, it offers a recording of the lesson, for no points.`,
+--replay plays a recording of a built-in lab's lesson, which needs no engine and
+earns no points. Without an engine, the command offers that recording.`,
 		Example: `  ddsctl learn                        open the course map, and continue
   ddsctl learn --patterns             compare the patterns
   ddsctl learn sharded-redis
   ddsctl learn sharded-redis --restart
+  ddsctl learn --replay retry-storm   watch a recording, without starting the lab
   ddsctl learn sharded-redis | less   read the whole lesson`,
 		Args:              command.Positional(cobra.MaximumNArgs(1)),
 		ValidArgsFunction: command.CompleteSources,
@@ -48,6 +53,9 @@ Without an engine, it offers a recording of the lesson, for no points.`,
 			}
 			if patterns {
 				return showPatterns(cmd.Context(), ws, args, screen)
+			}
+			if replay {
+				return replayLesson(cmd.Context(), ws, screen, strings.Join(args, ""))
 			}
 			err := course.Learn(cmd.Context(), ws, strings.Join(args, ""), restart, trust, screen)
 			if screen == nil {
@@ -60,7 +68,10 @@ Without an engine, it offers a recording of the lesson, for no points.`,
 	cmd.Flags().BoolVar(&plain, "plain", false, "print the lesson as scrolling text, without the live lab")
 	cmd.Flags().BoolVar(&patterns, "patterns", false,
 		"show the gain and the price of each pattern, instead of a lesson")
+	cmd.Flags().BoolVar(&replay, "replay", false, "play a recording of the lesson, instead of starting the lab")
 	command.TrustFlag(cmd, &trust)
+	command.Excludes(cmd, "patterns", "replay")
+	command.Excludes(cmd, "replay", "restart", "trust")
 	command.LabArgument(cmd)
 	return cmd
 }
@@ -75,7 +86,29 @@ func orRecording(ctx context.Context, ws *workspace.Workspace, screen course.Scr
 	if err := builtin.Offer(ctx, ws.Console, failure, start.Ref); err != nil {
 		return err
 	}
-	next, looksBack, err := lecture.Study(ctx, ws, start.Ref)
+	if err := watch(ctx, ws, screen, start.Ref, "ddsctl learn"); err != nil {
+		return err
+	}
+	ws.Say(builtin.ForLiveLabs)
+	return nil
+}
+
+// replayLesson plays the recording of a lab's lesson. Without a lab, it plays the next one of the learner's path.
+func replayLesson(ctx context.Context, ws *workspace.Workspace, screen course.Screen, slug string) error {
+	if screen == nil || !ws.FullScreen() {
+		return exit.Usagef("--replay needs a full-screen terminal; leave it out to read the lesson as text")
+	}
+
+	next, err := course.NextToWatch(ctx, "")
+	if err != nil {
+		return err
+	}
+	return watch(ctx, ws, screen, cmp.Or(slug, next, curriculum.FirstLab), "ddsctl learn --replay")
+}
+
+// watch plays recorded lessons, beginning with that of a lab. again is the command that plays another lab's recording.
+func watch(ctx context.Context, ws *workspace.Workspace, screen course.Screen, slug, again string) error {
+	next, looksBack, err := lecture.Study(ctx, ws, slug)
 	if err != nil {
 		return err
 	}
@@ -85,9 +118,8 @@ func orRecording(ctx context.Context, ws *workspace.Workspace, screen course.Scr
 
 	onward := course.Continuation("") + "."
 	if next != "" {
-		onward = "`ddsctl learn " + next + "` continues."
+		onward = "`" + again + " " + next + "` continues."
 	}
 	ws.Say("that was a recording, so it has earned no points. %s", onward)
-	ws.Say(builtin.ForLiveLabs)
 	return nil
 }

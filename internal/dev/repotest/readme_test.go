@@ -124,6 +124,11 @@ func TestTheReadmeCountsWhatTheCatalogueHas(t *testing.T) {
 	const row = "| %d labs with lessons, %d incidents to solve, %d programs to write, and %d systems to design |"
 	want := fmt.Sprintf(row, len(lessons), len(incidents), len(programs), len(labs.Briefs()))
 	assert.Contains(t, read(t, "README.md"), want)
+
+	assert.Contains(t, read(t, "README.md"), fmt.Sprintf("watch all %d labs without Docker", len(lessons)))
+	for _, lab := range lessons {
+		assert.FileExists(t, "internal/learn/recording/builtin/recordings/"+lab.Slug+".jsonl.zst")
+	}
 }
 
 func TestTheReadmeAsksForTheSameMemoryAndDiskSpaceAsTheManual(t *testing.T) {

@@ -75,7 +75,8 @@ func loadPath(ctx context.Context, store progress.Store) (path, error) {
 	}
 	p, watched := path{route: shortPath, edition: Edition()}, watchedRecordings()
 	for _, e := range curriculum.Sorted(entries) {
-		s := stop{Entry: e, recorded: builtin.Has(e.Slug), watched: slices.Contains(watched, e.Slug)}
+		s := stop{Entry: e, watched: slices.Contains(watched, e.Slug)}
+		s.recorded = builtin.Has(e.Slug) && e.ClassVersion == ""
 		done, err := store.Load(e.Slug)
 		if err != nil {
 			return p, err
