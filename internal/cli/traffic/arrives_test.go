@@ -158,6 +158,8 @@ func TestRowsAreReadAsPeopleSaveThem(t *testing.T) {
 			want: []string{`/a%20b/c ["c", "d", "e", "e"]`}},
 		"placeholder in other case": {file: "keys: {count: 1}\nmix: [{path: '/{key}'}]", rows: "Key\nada\n",
 			want: []string{"/key:0"}, says: "{key} is not a column of rows.csv: write {Key}"},
+		"declared as data": {file: "send_all_rows: true\nmix: [{path: '/{name}'}]", rows: "name,n\na,2\nb,5\nTotal,7\n",
+			want: []string{"/a", "/b", "/Total"}},
 		"placeholder and column": {file: "keys: {count: 1}\nmix: [{path: '/{key}/{Key}'}]", rows: "Key\nada\n",
 			want: []string{"/key:0/ada"}},
 
@@ -170,7 +172,10 @@ func TestRowsAreReadAsPeopleSaveThem(t *testing.T) {
 		"Windows-1252":    {file: file, rows: "name\r\nJos\xe9\r\n", fails: "rows.csv is not UTF-8, but perhaps"},
 		"UTF-16, no mark": {file: file, rows: "n\x00a\x00m\x00e\x00", fails: "without a byte order mark"},
 		"Shift JIS":       {file: file, rows: "name\n\x8e\x52\x93\x63\x81\x40\n", fails: "is not UTF-8"},
-		"taken heading":   {file: `mix: [{path: "/{key}"}]`, rows: "key\n1\n", fails: "rename the column"},
+		"units": {file: `mix: [{path: "/q?w={w}&p={p}"}]`, rows: "name,w,p\n,kg,EUR\nfig,2,1.50\npear,7,2.25\n",
+			fails: "line 2 has text among the numbers of {w}"},
+		"sum":           {file: file, rows: "name,n\nada,2\nbob,5\nTotal,7\n", fails: "line 4 has the sum of {n}"},
+		"taken heading": {file: `mix: [{path: "/{key}"}]`, rows: "key\n1\n", fails: "rename the column"},
 	})
 }
 

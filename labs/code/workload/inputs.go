@@ -94,6 +94,9 @@ func (s Spec) Bind(environment map[string]string, read func(name string) ([]byte
 		if err := s.Validate(); err != nil {
 			return s, err
 		}
+		if err := s.checkFit(); err != nil {
+			return s, fmt.Errorf("csv: %s %w", s.CSV, err)
+		}
 	}
 	_, err := s.Expand()
 	return s, err

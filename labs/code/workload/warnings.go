@@ -96,10 +96,10 @@ func (s Spec) columnsInOtherCase() (warnings []string) {
 	return warnings
 }
 
-// totalRow warns if the last row looks like the total of a spreadsheet. It can also be data, so it is still sent.
+// totalRow warns if the last row is labelled like a total, although it fits its columns. It is still sent.
 func (s Spec) totalRow() []string {
 	t, err := tableOf(s.Inputs.CSV)
-	if err != nil || len(t.columns) < 2 {
+	if err != nil || len(t.columns) < 2 || s.SendAllRows {
 		return nil
 	}
 	text := strings.TrimRight(t.text, " \n"+userfile.CSVSeparators)

@@ -58,6 +58,9 @@ type Spec struct {
 	// CSV is a CSV file in the folder of the workload's file. Its first line names the columns, which become placeholders.
 	// Each request, or each sequence of steps, takes the next row.
 	CSV string `json:"csv,omitempty" yaml:"csv,omitempty"`
+	// SendAllRows declares that each row of the CSV file is data. Otherwise, a row that does not fit its columns, such
+	// as one of units or totals, is an error.
+	SendAllRows bool `json:"send_all_rows,omitempty" yaml:"send_all_rows,omitempty"`
 	// Inputs are the values of the workload's variables and the text of its CSV file. Bind sets them.
 	Inputs Inputs `json:"-" yaml:"-"`
 	// Setup are SQL statements that run once before the first request.
