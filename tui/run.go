@@ -8,6 +8,8 @@ import (
 	"os"
 
 	tea "charm.land/bubbletea/v2"
+
+	tty "github.com/ddsctl/ddsctl/lib/terminal"
 )
 
 // framesPerSecond limits how often Bubble Tea draws. It does not draw a frame that has not changed.
@@ -46,8 +48,19 @@ type teeFile struct {
 
 func (t teeFile) Write(b []byte) (int, error) { return tee{t.terminalFile, t.recorder}.Write(b) }
 
-// Run runs the dashboard until the user quits, the context ends, or an error occurs. It always restores the terminal.
+// Run runs the dashboard until the user quits, the context ends, the terminal is closed, or an error occurs. It always
+// restores the terminal.
 func Run(ctx context.Context, o Options, terminal Terminal) error {
+	out := terminal.Out
+	if out == nil {
+		out = os.Stdout
+	}
+	if file, ok := out.(terminalFile); ok {
+		var stop context.CancelFunc
+		ctx, stop = tty.UntilClosed(ctx, file.Fd())
+		defer stop()
+	}
+
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	m := New(ctx, o)
@@ -57,10 +70,6 @@ func Run(ctx context.Context, o Options, terminal Terminal) error {
 	options := []tea.ProgramOption{tea.WithContext(ctx), tea.WithFPS(framesPerSecond)}
 	if terminal.In != nil {
 		options = append(options, tea.WithInput(terminal.In))
-	}
-	out := terminal.Out
-	if out == nil {
-		out = os.Stdout
 	}
 	if file, ok := out.(terminalFile); ok && terminal.Recorder != nil {
 		out = teeFile{file, terminal.Recorder}

@@ -97,6 +97,29 @@ func TestNohupKeepsACommandRunningWithoutItsTerminal(t *testing.T) {
 	require.True(t, written(file))
 }
 
+// replayOnTerminal starts the dashboard with a recording, after the given words.
+func replayOnTerminal(t *testing.T, term string, before ...string) *screen {
+	words := append(before, "ddsctl", "dash", "--replay", "sharded-redis")
+	cmd := exec.Command(words[0], words[1:]...)
+	cmd.Env = append(os.Environ(), "TERM="+term)
+	return onTerminal(t, cmd, 40, 120)
+}
+
+func TestTheDashboardEndsWithItsTerminalEvenWithoutASignal(t *testing.T) {
+	s := replayOnTerminal(t, "xterm-256color", "sh", "-c", `trap '' HUP; exec "$@"`, "sh")
+	s.waitFor("twemproxy")
+	s.hangUp()
+	require.Zero(t, s.end(), "-1 means that it was killed")
+}
+
+func TestTheDashboardSendsNoEscapeSequenceToADumbTerminal(t *testing.T) {
+	s := replayOnTerminal(t, "dumb")
+	require.Equal(t, 1, s.end())
+	require.Contains(t, s.all(), "TERM is dumb")
+	require.Contains(t, s.all(), "--snapshot -")
+	require.NotContains(t, s.all(), "\x1b")
+}
+
 func (u *user) hasNodeFault() bool {
 	broken := func(c engine.Container) bool { return c.Phase != engine.PhaseRunning }
 	return slices.ContainsFunc(u.state().Containers, broken)

@@ -17,7 +17,7 @@ func (c *copier) history(ctx context.Context, containers []engine.Container) err
 	streams := make([]chan line, len(containers))
 	failed := make([]*unreadable, len(containers))
 	for i, container := range containers {
-		streams[i] = make(chan line, 64)
+		streams[i] = make(chan line) // no queue, because a line can be long
 		read := func() error {
 			spec := engine.LogSpec{Tail: c.options.Tail, Since: c.options.Since}
 			if spec.Tail == 0 { // following must still know where the existing lines end

@@ -11,8 +11,8 @@ type line struct {
 	text []byte
 }
 
-// maxLine is the maximum number of bytes to buffer while waiting for the end of a line.
-const maxLine = 64 << 10
+// maxLine is the length in bytes up to which a line stays whole. A log without line ends must not fill the memory.
+const maxLine = 16 << 20
 
 // splitter splits the engine's messages, each of which starts with a time, into lines. A message may be only part of a
 // line: engines split long lines into several messages, each with its own time.
@@ -39,7 +39,7 @@ func (s *splitter) Write(b []byte) (int, error) {
 		end := bytes.IndexByte(b, '\n')
 		if end < 0 {
 			s.text = append(s.text, b...)
-			if len(s.text) >= maxLine {
+			if len(s.text) > maxLine {
 				return n, s.flush()
 			}
 			return n, nil

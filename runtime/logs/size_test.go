@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"strings"
 	"testing"
 	"time"
 
@@ -48,21 +49,46 @@ func (m *meter) Write(b []byte) (int, error) {
 }
 
 func TestAGigabyteOfLogsIsNotKeptInMemory(t *testing.T) {
-	total := 1 << 30
-	if testing.Short() {
-		total >>= 4 // enough to be noticeable
-	}
 	text := append(bytes.Repeat([]byte("x"), 16<<10-1), '\n')
-	for name, message := range map[string][]byte{"in lines": text, "without an end of line": text[:len(text)-1]} {
+	for name, c := range map[string]struct {
+		message []byte
+		limit   int
+	}{
+		"in lines": {text, 24 << 20},
+		// Each of the two containers has a piece of 16 MiB that waits, and one that it is collecting.
+		"without an end of line": {text[:len(text)-1], 112 << 20},
+	} {
 		t.Run(name, func(t *testing.T) {
+			message, total := c.message, 1<<30
+			if testing.Short() {
+				total = 2 * c.limit // enough to be noticeable
+			}
 			stamped := append([]byte(start.Format(time.RFC3339Nano)+" "), message...)
 			e := &talkative{newWorld("a", "b"), stamped, total / 2 / len(text)}
 			m, before := meter{interval: total / 16}, ostest.LiveHeap()
 			require.NoError(t, logs.Copy(t.Context(), e, "lab", logs.Options{Tail: -1}, func(engine.Container) io.Writer { return &m }))
 			require.GreaterOrEqual(t, m.bytes, total/100*99)
 			t.Logf("%d MB in %d lines, %.1f MB of memory", m.bytes>>20, m.lines, float64(m.heap-before)/1e6)
-			// Each of the two containers has a queue of 64 lines, and a line without an end takes about 100 KB.
-			require.Less(t, m.heap-before, int64(24<<20))
+			require.Less(t, m.heap-before, int64(c.limit))
 		})
+	}
+}
+
+func TestALongLineStaysWhole(t *testing.T) {
+	const part = 16 << 10 // Docker's size of a message
+	for _, length := range []int{70_000, 16 << 20} {
+		w := newWorld("a")
+		text := strings.Repeat("0123456789", length/10+1)[:length]
+		for rest := text; rest != ""; rest = rest[min(part, len(rest)):] {
+			w.say("a", 1, rest[:min(part, len(rest))])
+		}
+		w.say("a", 1, "\n")
+		w.say("a", 2, "next\n")
+
+		var p paper
+		require.NoError(t, logs.Copy(t.Context(), w, "lab", logs.Options{Tail: -1}, p.open))
+		lines := strings.Split(p.text.String(), "\n")
+		require.Equal(t, 3, len(lines))                             //nolint:testifylint // Len would print 16 MiB
+		require.True(t, lines[0] == "a: "+text, "%d bytes", length) //nolint:testifylint // and so would Equal
 	}
 }

@@ -25,6 +25,10 @@ func playCast(ctx context.Context, con *console.Console, cast *record.Screen, sp
 	if !isTerminal {
 		return cast.Play(ctx, con.Stdout, speed, longestPause, record.Sleep)
 	}
+	if err := requireCursor(); err != nil {
+		return err
+	}
+
 	wait := record.Sleep
 	if hasKeys {
 		// The recorded output is that of a program in raw mode: a line feed does not return to the first column.
@@ -59,6 +63,7 @@ type playKeys struct {
 }
 
 func (k *playKeys) read(in *os.File) {
+	defer k.stop() // the terminal is closed
 	buffer := make([]byte, 64)
 	for {
 		n, err := in.Read(buffer)

@@ -198,6 +198,15 @@ func frameSize(text string) (width, height int, err error) {
 // mostly idle, so memory matters more than the collector's time.
 const dashGC = 50
 
+// requireCursor returns an error if the terminal declares that it understands no escape sequences.
+func requireCursor() error {
+	if os.Getenv("TERM") != "dumb" {
+		return nil
+	}
+	return hint.Wrap(errors.New("the dashboard needs a terminal that can move its cursor, but TERM is dumb"),
+		"print one frame with `ddsctl dash --snapshot -`, or follow the lab as text with `ddsctl lab watch`")
+}
+
 // dashRun runs the dashboard on the terminal.
 func dashRun(ctx context.Context, con *console.Console, o dashOptions, options tui.Options) (err error) {
 	kind, err := recordKind(o.record)
@@ -206,6 +215,9 @@ func dashRun(ctx context.Context, con *console.Console, o dashOptions, options t
 	}
 	if _, ok := console.Terminal(con.Stdout); !ok {
 		return hint.Wrap(errors.New("the dashboard needs a terminal"), "without a terminal, print one frame with `ddsctl dash --snapshot -`, or the data with `ddsctl lab watch -o json`")
+	}
+	if err := requireCursor(); err != nil {
+		return err
 	}
 	if err := console.RequireForeground(con.Stdout); err != nil {
 		return err

@@ -47,9 +47,18 @@ func (l dashLogs) FollowLogs(ctx context.Context, line func(pane.LogLine)) error
 			}
 		}
 		return lineSink(func(written time.Time, text string) {
-			line(pane.LogLine{Node: name, Service: c.Service, Written: written, Text: l.secrets.Text(text)})
+			line(pane.LogLine{Node: name, Service: c.Service, Written: written, Text: shortened(l.secrets.Text(text))})
 		})
 	})
+}
+
+// shortened returns the start of a very long line, because the dashboard keeps thousands of lines.
+func shortened(text string) string {
+	const maxLength = 64 << 10
+	if len(text) <= maxLength {
+		return text
+	}
+	return strings.ToValidUTF8(text[:maxLength], "") + " ... (`ddsctl lab logs` shows the whole line)"
 }
 
 // lineSink takes one line with each Write, and splits off its time. A warning about the log itself has none.

@@ -14,9 +14,6 @@ import (
 var nodeColors = []color.Color{lipgloss.Cyan, lipgloss.Yellow, lipgloss.Green, lipgloss.Magenta, lipgloss.Blue,
 	lipgloss.BrightCyan, lipgloss.BrightYellow, lipgloss.BrightGreen, lipgloss.BrightMagenta, lipgloss.BrightBlue}
 
-// maxLine is the maximum size of an incomplete line to buffer, in bytes.
-const maxLine = 64 << 10
-
 // Merger merges the logs of several nodes into one writer, line by line, with the node's name in front of each line.
 type Merger struct {
 	mu      sync.Mutex
@@ -33,8 +30,8 @@ func NewMerger(w io.Writer, width int, colored, safe bool) *Merger {
 	return &Merger{w: w, width: width, colored: colored, safe: safe}
 }
 
-// Node returns the writer for the log of a node. Close it to print a last line without a line end.
-func (m *Merger) Node(name string) io.WriteCloser {
+// Node returns the writer for the log of a node. Each Write must be one whole line.
+func (m *Merger) Node(name string) io.Writer {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	prefix := fmt.Sprintf("%-*s | ", m.width, name)
@@ -46,45 +43,18 @@ func (m *Merger) Node(name string) io.WriteCloser {
 }
 
 // Bare returns the writer for a log whose lines are printed without a name.
-func (m *Merger) Bare() io.WriteCloser { return &prefixed{merger: m} }
+func (m *Merger) Bare() io.Writer { return &prefixed{merger: m} }
 
 type prefixed struct {
 	merger *Merger
 	prefix []byte
-	mu     sync.Mutex // two goroutines write stdout and stderr of a node
-	rest   []byte
 }
 
 func (p *prefixed) Write(b []byte) (int, error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.rest = append(p.rest, b...)
-	for {
-		end, next := bytes.IndexByte(p.rest, '\n'), 0
-		switch {
-		case end >= 0:
-			next = end + 1
-		case len(p.rest) >= maxLine:
-			end, next = maxLine, maxLine
-		default:
-			return len(b), nil
-		}
-		if err := p.merger.line(p.prefix, p.rest[:end]); err != nil {
-			return 0, err
-		}
-		p.rest = p.rest[next:]
+	if err := p.merger.line(p.prefix, bytes.TrimSuffix(b, []byte("\n"))); err != nil {
+		return 0, err
 	}
-}
-
-func (p *prefixed) Close() error {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if len(p.rest) == 0 {
-		return nil
-	}
-	rest := p.rest
-	p.rest = nil
-	return p.merger.line(p.prefix, rest)
+	return len(b), nil
 }
 
 func (m *Merger) line(prefix, line []byte) error {

@@ -240,7 +240,7 @@ Hostile responses:
   - TestAnAnswerWithoutAnEndIsCutOff
   - TestASilentComponentCostsATimeoutNotAHang
   - TestNonsenseIsAnErrorThatNamesTheComponent
-  - TestALineWithoutEndIsPrintedInBoundedPieces
+  - TestAGigabyteOfLogsIsNotKeptInMemory
 
 The binary for containers:
   - TestWhatOthersCanWriteIsNotRun
