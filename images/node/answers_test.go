@@ -67,8 +67,8 @@ func TestTheQueueReportsAndRevivesItsItems(t *testing.T) {
 
 func TestServicesAnswerThatTheyAreHealthy(t *testing.T) {
 	served := services(t)
-	for _, name := range []string{"functions", "join", "join/producer", "kafka", "ledger", "logstore", "reduce", "workqueue/dispatch", "workqueue/job", "workqueue/scaler",
-		"workqueue/source", "workqueue/worker"} {
+	for _, name := range []string{"functions", "join", "join/producer", "kafka", "ledger", "logstore", "reduce",
+		"workqueue/dispatch", "workqueue/job", "workqueue/source", "workqueue/worker"} {
 		code, _ := ask(t, served[name], "GET", "/healthz", "")
 		require.Equal(t, http.StatusOK, code, name)
 	}

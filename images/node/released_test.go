@@ -34,14 +34,12 @@ import (
 	"github.com/ddsctl/ddsctl/images/node/records"
 	"github.com/ddsctl/ddsctl/images/node/reduce"
 	"github.com/ddsctl/ddsctl/images/node/search/leaf"
-	"github.com/ddsctl/ddsctl/images/node/tally"
 	"github.com/ddsctl/ddsctl/images/node/tier"
 	"github.com/ddsctl/ddsctl/images/node/topz"
 	"github.com/ddsctl/ddsctl/images/node/vault"
 	"github.com/ddsctl/ddsctl/images/node/web"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/dispatch"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/job"
-	"github.com/ddsctl/ddsctl/images/node/workqueue/scaler"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/source"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/worker"
 )
@@ -86,14 +84,12 @@ func services(t *testing.T) map[string]http.Handler {
 		"records":            new(records.Service).Handler(),
 		"reduce":             new(reduce.Coordinator).Handler(),
 		"search/leaf":        new(leaf.Leaf).Handler(),
-		"tally":              new(tally.Tally).Handler(),
 		"tier":               new(tier.Server).Handler(),
 		"topz":               new(topz.Sampler).Handler(),
 		"vault":              new(vault.Vault).Handler(),
 		"web":                new(web.Server).Handler(),
 		"workqueue/dispatch": manager.Handler(),
 		"workqueue/job":      job.NewStage(nil, 1).Handler(),
-		"workqueue/scaler":   new(scaler.Scaler).Handler(),
 		"workqueue/source":   new(source.Source).Handler(),
 		"workqueue/worker":   new(worker.Worker).Handler(),
 	}
@@ -105,6 +101,7 @@ var removedServices = []string{
 	"kafka/stage",
 	"search/root",
 	"servicebroker",
+	"workqueue/scaler",
 }
 
 // variable is a part of a route that the client chooses, for example {name}.
@@ -132,8 +129,8 @@ func eachReleasedRoute(t *testing.T, check func(name string, service router, pat
 			if !ours {
 				continue // internal/class/server has its own test
 			}
-			if name == "contender" {
-				continue // contender.py in the image python serves these routes now
+			if name == "contender" || name == "tally" {
+				continue // Python programs serve these routes now
 			}
 			if slices.Contains(removedServices, name) {
 				require.NoDirExists(t, name)

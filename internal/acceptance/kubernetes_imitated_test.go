@@ -109,7 +109,6 @@ func (c *imitation) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 //
 //	cluster node NAME ARCH RUNTIME [IMAGE...]   adds or changes a node; "pause" is its smallest image
 //	cluster hosted NAME PROVIDER-ID             adds a node of a hosting provider
-//	cluster ownerless PROJECT                   adds a namespace as versions without owners created it
 //	cluster busy METHOD...                      responds with 429 to the next request with each method
 //	cluster requests                            prints the requests since the last call
 //	cluster idle                                waits until no process watches the cluster
@@ -118,9 +117,6 @@ func (c *imitation) command(ts *testscript.TestScript, args []string) {
 		if time.Now().After(deadline) {
 			ts.Fatalf("a process still watches the cluster")
 		}
-	}
-	if args[0] == "ownerless" {
-		c.awaitGone(ts, "namespaces/"+args[1])
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -140,9 +136,6 @@ func (c *imitation) command(ts *testscript.TestScript, args []string) {
 	case "hosted":
 		node := `{"metadata": {"name": "` + args[1] + `"}, "spec": {"providerID": "` + args[2] + `"}}`
 		c.apply(ts, "nodes/"+args[1], node)
-	case "ownerless":
-		c.apply(ts, "namespaces/"+args[1], `{"metadata": {"name": "`+args[1]+`",
-			"labels": {"app.kubernetes.io/managed-by": "ddsctl"}, "annotations": {"ddsctl.name": "`+args[1]+`"}}}`)
 	case "busy":
 		c.busy = map[string]bool{}
 		for _, method := range args[1:] {
@@ -154,20 +147,8 @@ func (c *imitation) command(ts *testscript.TestScript, args []string) {
 		c.requests = nil
 	case "idle":
 	default:
-		ts.Fatalf("usage: cluster node|hosted|ownerless|busy|requests|idle")
+		ts.Fatalf("usage: cluster node|hosted|busy|requests|idle")
 	}
-}
-
-// awaitGone waits until an object that is being deleted no longer exists.
-func (c *imitation) awaitGone(ts *testscript.TestScript, path string) {
-	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(50 * time.Millisecond) {
-		response := httptest.NewRecorder()
-		c.api.ServeHTTP(response, httptest.NewRequest(http.MethodGet, "/api/v1/"+path, nil))
-		if response.Code == http.StatusNotFound {
-			return
-		}
-	}
-	ts.Fatalf("%s still exists", path)
 }
 
 func (c *imitation) apply(ts *testscript.TestScript, path, object string) {

@@ -148,6 +148,7 @@ func requireKept(t *testing.T, released []byte, value any) {
 // removedRoles lists the released roles of `ddsctl node` that were removed when the last lab stopped using them.
 var removedRoles = []string{
 	"node cache-aside",
+	"node etcdctl",
 	"node events copier",
 	"node events filter",
 	"node events merger",
@@ -155,12 +156,14 @@ var removedRoles = []string{
 	"node events splitter",
 	"node search root",
 	"node service-broker",
+	"node workqueue scaler",
 }
 
 // removedFlags lists the released flags of roles that were removed when the last lab stopped using them.
 var removedFlags = map[string][]string{
 	"node config-manager": {"--initial", "--pid", "--process", "--signal"},
 	"node contender":      {"--every", "--give-up", "--listen", "--name", "--renew", "--resource", "--ttl"},
+	"node tally":          {"--endpoints", "--listen", "--name", "--update"},
 }
 
 func TestARemovedFlagIsGoneAndHasAnUpgradeStep(t *testing.T) {
@@ -196,7 +199,8 @@ func TestEveryReleasedCommandHasItsFlags(t *testing.T) {
 		read(t, path, &commands)
 		require.NotEmpty(t, commands)
 		for name, flags := range commands {
-			if slices.Contains(removedRoles, name) {
+			isPartOf := func(role string) bool { return strings.HasPrefix(name+" ", role+" ") }
+			if slices.ContainsFunc(removedRoles, isPartOf) {
 				continue
 			}
 

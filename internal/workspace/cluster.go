@@ -35,13 +35,10 @@ func (ws *Workspace) prepareCluster(ctx context.Context, client Engine, lab *lab
 
 	name := lab.Project.Name
 	state, err := cluster.State(ctx, name)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case state.Ownerless:
-		ws.Say("note: %v; to get your own, remove it with `ddsctl lab down %s`, or choose another --name",
-			ownerlessError(name), name)
-	case len(state.Containers) == 0:
+	}
+	if len(state.Containers) == 0 {
 		ws.Say("note: %s gets the namespace %s", name, state.Namespace)
 	}
 

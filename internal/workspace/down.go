@@ -96,7 +96,7 @@ type DownResult struct {
 // with the error to report in case there was nothing to remove.
 func (ws *Workspace) DownName(ctx context.Context, all []Lab, args []string) (string, error) {
 	if len(args) == 0 {
-		if own := Having(defaults(all), Running, Stopped, Absent); len(own) == 1 {
+		if own := Having(withoutPrivate(all), Running, Stopped, Absent); len(own) == 1 {
 			return own[0].Name, nil
 		}
 		lab, err := Pick(all, "")

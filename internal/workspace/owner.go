@@ -3,12 +3,9 @@ package workspace
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"slices"
 
 	"github.com/compose-spec/compose-go/v2/loader"
 
-	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/labs/code/labs"
 	"github.com/ddsctl/ddsctl/lib/hint"
 	"github.com/ddsctl/ddsctl/lib/quote"
@@ -35,40 +32,12 @@ func (r Request) mayTake(project Lab, lab *labs.Lab) error {
 	return err
 }
 
-// ownerlessError describes a lab that an earlier version has started in a cluster.
-func ownerlessError(name string) error {
-	return fmt.Errorf("the lab %s has no owner, so another user of the cluster may be using it", name)
-}
-
-// WithoutOwnerless leaves out the labs in a cluster that may be anybody's. A command must name such a lab.
-func WithoutOwnerless(labs []Lab) []Lab {
-	return slices.DeleteFunc(slices.Clone(labs), func(l Lab) bool { return l.State.Ownerless })
-}
-
-// defaults returns the labs that a command may use without naming them.
-func defaults(labs []Lab) []Lab { return WithoutOwnerless(withoutPrivate(labs)) }
-
-// requireNamed returns an error if there is no default lab only because the labs have no owner.
-func requireNamed(labs []Lab) error {
-	existing := Having(withoutPrivate(labs), Running)
-	if len(existing) == 0 || len(WithoutOwnerless(existing)) > 0 {
-		return nil
-	}
-
-	return exit.AsUsage(hint.Wrap(ownerlessError(existing[0].Name),
-		"if it is yours, name it, or set %s=%s", LabVariable, existing[0].Name))
-}
-
-// SayForeign names the labs that are not known to be the user's, and reports whether there are any.
+// SayForeign names the labs of other users, and reports whether there are any.
 func (ws *Workspace) SayForeign(ctx context.Context) (found bool) {
 	all, _ := ws.Labs(ctx) // the caller has just reached the engine
 	for _, l := range all {
 		if err := l.foreign(l.Ref()); err != nil {
 			ws.Say("note: %v, so it is left alone; %s", err, hint.Of(err))
-			found = true
-		}
-		if l.State.Ownerless {
-			ws.Say("note: %v; if it is yours, remove it with `%s`", ownerlessError(l.Name), l.DownCommand())
 			found = true
 		}
 	}

@@ -24,7 +24,7 @@ func Only(labs []Lab) (Lab, bool) {
 			return l, true
 		}
 	}
-	if found := foremost(defaults(labs)); len(found) == 1 && found[0].Exists() {
+	if found := foremost(withoutPrivate(labs)); len(found) == 1 && found[0].Exists() {
 		return found[0], true
 	}
 	return Lab{}, false
@@ -51,10 +51,7 @@ func Pick(labs []Lab, word string) (Lab, error) {
 		if l, ok := Only(labs); ok {
 			return l, nil
 		}
-		if err := requireNamed(labs); err != nil {
-			return Lab{}, err
-		}
-		return Lab{}, noDefault(foremost(defaults(labs)))
+		return Lab{}, noDefault(foremost(withoutPrivate(labs)))
 	}
 
 	var found []Lab

@@ -104,12 +104,12 @@ func (l Lab) Disposable() bool { return userdata.Disposable(l.State) }
 func (l Lab) isNamed(word string) bool { return l.sandbox.Name(word) == l.Name }
 
 // Matches reports whether a word refers to this lab, by its name, its slug or the folder that it was started from. Only
-// its name refers to the private copy of another command. A slug does not refer to a lab that may be anybody's.
+// its name refers to the private copy of another command.
 func (l Lab) Matches(word string) bool {
 	if l.isPrivate() {
 		return l.isNamed(word)
 	}
-	if l.isNamed(word) || (word == l.Slug && !l.State.Ownerless) || l.isListedCopyOf(word) {
+	if l.isNamed(word) || word == l.Slug || l.isListedCopyOf(word) {
 		return true
 	}
 	if !LooksLikePath(word) {

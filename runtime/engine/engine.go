@@ -183,13 +183,11 @@ type State struct {
 
 	// Namespace is where a cluster keeps the project. Several users may each have a project with the same name there.
 	Namespace string `json:"-"`
-	// Ownerless means that an earlier version has started the project in a cluster, so it may be anybody's.
-	Ownerless bool `json:"-"`
 }
 
 // UniqueName returns a name for the project that no other project in its engine has.
 func (s State) UniqueName(project string) string {
-	if s.Namespace == "" || s.Ownerless {
+	if s.Namespace == "" {
 		return project
 	}
 	return s.Namespace

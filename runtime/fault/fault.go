@@ -112,8 +112,8 @@ type Before struct {
 	NanoCPUs int64  `json:"nano_cpus,omitempty"`
 	Memory   int64  `json:"memory,omitempty"`
 	Path     string `json:"path,omitempty"` // of the file that fills a disk, or of the link to a process
-	// Swap is the node's engine.Detail.SwapBytes. It is nil in the record of an older version.
-	Swap *int64 `json:"swap,omitempty"`
+	// Swap is the node's engine.Detail.SwapBytes.
+	Swap int64 `json:"swap,omitempty"`
 	// OOMKilled and Throttled are what the node's limits had done to it already. Throttled is nil if it is unknown.
 	OOMKilled bool   `json:"oom_killed,omitempty"`
 	Throttled *int64 `json:"throttled,omitempty"`

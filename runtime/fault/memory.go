@@ -40,7 +40,7 @@ func (memory) validate(p Params) error {
 }
 
 func (memory) Before(node engine.Detail, p Params, standing []Standing) (Before, error) {
-	before := Before{Memory: node.MemoryBytes, Swap: &node.SwapBytes, OOMKilled: node.OOMKilled, Started: node.Started}
+	before := Before{Memory: node.MemoryBytes, Swap: node.SwapBytes, OOMKilled: node.OOMKilled, Started: node.Started}
 	if others := of(kindMemory, standing); len(others) > 0 {
 		before.Memory, before.Swap = others[0].Before.Memory, others[0].Before.Swap
 	}
@@ -73,12 +73,12 @@ func (m memory) Apply(ctx context.Context, e Engine, node engine.Detail, p Param
 func (m memory) Undo(ctx context.Context, e Engine, node engine.Detail, _ Params, before Before, standing []Standing) error {
 	limit, swap := m.limit(before, standing), before.Swap
 	if len(of(kindMemory, standing)) > 0 {
-		swap = new(noSwap)
+		swap = noSwap
 	}
 	if limit == node.MemoryBytes { // Apply has failed, or a tighter fault remains
 		return nil
 	}
-	return e.UpdateContainer(ctx, node.ID, engine.Resources{MemoryBytes: &limit, SwapBytes: swap})
+	return e.UpdateContainer(ctx, node.ID, engine.Resources{MemoryBytes: &limit, SwapBytes: &swap})
 }
 
 // Holds waits for the kernel to kill a process: until then, the node has not needed more than the limit.

@@ -58,10 +58,7 @@ func (restart) Undo(ctx context.Context, e Engine, node engine.Detail, _ Params,
 
 // Holds reports whether the node was started again since the fault was injected.
 func (restart) Holds(node engine.Detail, _ Params, before Before) wire.Verdict {
-	switch {
-	case before.Started.IsZero(): // recorded by an older version
-		return wire.Unknown
-	case node.Started.After(before.Started):
+	if node.Started.After(before.Started) {
 		return wire.Yes
 	}
 	return wire.No

@@ -133,9 +133,6 @@ func (p Place) Find(ctx context.Context) (Found, error) {
 		if owner.Current().Check(name, state) != nil {
 			continue
 		}
-		if state.Ownerless && len(p.Labs) == 0 {
-			continue // it may be another user's
-		}
 		held, interrupted, err := p.Life.Under(name)
 		if err != nil {
 			return found, err

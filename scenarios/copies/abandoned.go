@@ -30,7 +30,7 @@ func Abandoned(ctx context.Context, e Engine) ([]Group, error) {
 	}
 	for name, state := range projects {
 		box := sandbox.Sandbox(origin.Of(state).Asked.Sandbox)
-		if box.IsValid() && box.Has(name) && !state.Ownerless { // only its folder shows whose an ownerless copy is
+		if box.IsValid() && box.Has(name) {
 			candidates[box] = owner.Current().Check(name, state) == nil
 		}
 	}

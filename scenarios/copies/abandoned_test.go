@@ -105,19 +105,3 @@ func TestALabelCannotHaveAnotherFolderRemoved(t *testing.T) {
 	require.ErrorContains(t, RemoveIfEmpty(t.Context(), listing{}, box), "is not a temporary folder of ddsctl")
 	require.DirExists(t, box.Path())
 }
-
-func TestACopyWithoutAnOwnerInAClusterIsAbandonedOnlyIfItsFolderIsHere(t *testing.T) {
-	isAbandonedIn := func(box sandbox.Sandbox) bool {
-		e := withCopy(t, origin.Asked{Sandbox: box.Path()}, engine.Container{Phase: engine.PhaseExited, ExitCode: 1})
-		state := e.projects[box.Name("shop")]
-		state.Ownerless = true
-		e.projects[box.Name("shop")] = state
-		return isAbandoned(t, e, box)
-	}
-
-	require.False(t, isAbandonedIn(sandbox.Sandbox(filepath.Join(t.TempDir(), "ddsctl-tmp-abcdef"))))
-
-	owner := own(t, listing{})
-	kill(t, owner)
-	require.True(t, isAbandonedIn(owner.Sandbox))
-}

@@ -1,3 +1,5 @@
+// Package tally audits the replicas of the lab concurrent-updates: it sends them concurrent additions, and counts the
+// lost ones. README.md describes the API that it expects.
 package tally
 
 import (
@@ -70,6 +72,13 @@ func Audit(ctx context.Context, replicas []string, name string, clients, adds in
 		publish(ctx, replicas[0], clients, r)
 	}
 	return r, err
+}
+
+// publish sends the result of an audit to a replica. The result is valid even if that fails.
+func publish(ctx context.Context, replica string, clients int, r Report) {
+	address := fmt.Sprintf("%s/audits/%d?counted=%d&lost=%d&repeated=%d",
+		strings.TrimSuffix(replica, "/"), clients, r.Counted, r.Lost(), r.Conflicts)
+	_, _, _ = ask(ctx, http.DefaultClient, http.MethodPut, address)
 }
 
 func ask(ctx context.Context, client *http.Client, method, url string) (string, http.Header, error) {

@@ -119,15 +119,6 @@ class Stage:
         """Reports whether something has taken longer than its limit. Report that with on_time or lateness."""
         return end - start > limit + SLACK
 
-    # Deprecated, for copies of released patterns: ddsctl weighs the waits for a processor.
-    waits = ()
-
-    def waited(self, start: float, end: float) -> float:
-        return 0
-
-    def slack(self, start: float, end: float) -> float:
-        return SLACK
-
 
 stage = Stage()
 

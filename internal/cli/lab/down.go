@@ -88,7 +88,7 @@ func labDown(ctx context.Context, ws *workspace.Workspace, cmd *cobra.Command, o
 		return err
 	}
 	own := workspace.Having(all, workspace.Running, workspace.Stopped, workspace.Absent)
-	names, unsure := workspace.Names(workspace.WithoutOwnerless(own)), error(nil)
+	names, unsure := workspace.Names(own), error(nil)
 	if !o.all {
 		name, err := ws.DownName(ctx, all, args)
 		if name == "" {

@@ -17,7 +17,6 @@ func TestAMistakeInARolesConfigurationNamesItsFileAndLine(t *testing.T) {
 		text, want string
 	}{
 		{[]string{"functions"}, "functions:\n  a: {keep: yes}", `:2: write a whole number instead of "yes"`},
-		{[]string{"workqueue", "scaler"}, "least: 1\ntarget: high", `:2: write a number instead of "high"`},
 	} {
 		file := filepath.Join(t.TempDir(), "config.yaml")
 		require.NoError(t, os.WriteFile(file, []byte(c.text), 0o600))

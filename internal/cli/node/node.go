@@ -37,7 +37,6 @@ func NewCommand(con *console.Console) *cobra.Command {
 		newFileIOCommand(con),
 		newFilesCommand(con),
 		newFillCommand(),
-		newFormerEtcdClientCommand(con),
 		newFunctionsCommand(con),
 		newInstallCommand(),
 		newJoinCommand(con),

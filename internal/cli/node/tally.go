@@ -2,9 +2,7 @@ package node
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -12,34 +10,14 @@ import (
 	"github.com/ddsctl/ddsctl/images/node/tally"
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
-	"github.com/ddsctl/ddsctl/internal/console/exit"
 )
 
 // auditTimeout limits the duration of an audit.
 const auditTimeout = time.Minute
 
 func newTallyCommand(con *console.Console) *cobra.Command {
-	o := tally.Options{}
-	listen, update, endpoints := ":8080", string(tally.Blind), []string{"http://etcd:2379"}
-	cmd := &cobra.Command{
-		Use:   "tally",
-		Short: "Count in etcd, as one of several replicas",
-		Args:  command.Positional(cobra.NoArgs),
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			if o.Update = tally.Update(update); !slices.Contains(tally.Updates(), o.Update) {
-				return exit.Usagef("unknown update: --update %s: use one of %v", update, tally.Updates())
-			}
-			o.Name = hostName(o.Name, "tally")
-			return serveTally(cmd.Context(), endpoints, o, listen)
-		},
-	}
-	cmd.AddCommand(newTallyAuditCommand(con))
-	flags := cmd.Flags()
-	flags.StringVar(&update, "update", update, "how to write an increment: blind or compare")
-	flags.StringSliceVar(&endpoints, "endpoints", endpoints, "addresses of the etcd members")
-	nameFlag(cmd, &o.Name)
-	flags.StringVar(&listen, "listen", listen, "address to listen on")
-	return cmd
+	return command.Group("tally", "Audit a counter that several replicas share",
+		"Checks whether the replicas of a service that counts lose additions.", newTallyAuditCommand(con))
 }
 
 func newTallyAuditCommand(con *console.Console) *cobra.Command {
@@ -63,13 +41,4 @@ func newTallyAuditCommand(con *console.Console) *cobra.Command {
 	cmd.Flags().IntVar(&clients, "clients", clients, "number of concurrent clients")
 	cmd.Flags().IntVar(&adds, "adds", adds, "total number of increments")
 	return cmd
-}
-
-func serveTally(ctx context.Context, endpoints []string, o tally.Options, listen string) (err error) {
-	client, err := followEtcd(endpoints)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, client.Close()) }()
-	return serveOn(ctx, listen, tally.New(client, o).Serve)
 }

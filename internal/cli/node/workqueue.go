@@ -15,21 +15,20 @@ import (
 	"github.com/ddsctl/ddsctl/images/node/workqueue/audit"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/dispatch"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/job"
-	"github.com/ddsctl/ddsctl/images/node/workqueue/scaler"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/source"
 	"github.com/ddsctl/ddsctl/images/node/workqueue/worker"
 	"github.com/ddsctl/ddsctl/internal/cli/command"
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/console/exit"
 	"github.com/ddsctl/ddsctl/lib/itemlog"
-	"github.com/ddsctl/ddsctl/lib/yamlerror"
 )
 
 func newWorkQueueCommand(con *console.Console) *cobra.Command {
 	return command.Group("workqueue", "Run a work queue: a source of items, a manager that assigns them, and workers",
 		`Runs the parts of a work queue, each in its own container: a source of items, a
-manager that assigns them, workers, and programs that scale and audit them.`,
-		newWorkSourceCommand(), newWorkManagerCommand(con), newWorkWorkerCommand(con), newWorkStageCommand(), newWorkScalerCommand(con), newWorkAuditCommand(con))
+manager that assigns them, workers, and a program that audits them.`,
+		newWorkSourceCommand(), newWorkManagerCommand(con), newWorkWorkerCommand(con), newWorkStageCommand(),
+		newWorkAuditCommand(con))
 }
 
 func newWorkSourceCommand() *cobra.Command {
@@ -128,24 +127,6 @@ func newWorkStageCommand() *cobra.Command {
 	flags.StringVar(&listen, "listen", listen, "address to listen on")
 	flags.IntVar(&slots, "slots", slots, "number of concurrent items; others have to wait")
 	flags.DurationVar(&program.Timeout, "timeout", program.Timeout, "timeout of an attempt")
-	return cmd
-}
-
-func newWorkScalerCommand(con *console.Console) *cobra.Command {
-	config := "/etc/scaler/scaler.yaml"
-	cmd := service("scaler", "Adjust the workers' slots to the arrival rate and the processing time", func([]string) (server, error) {
-		text, err := os.ReadFile(config)
-		if err != nil {
-			return nil, err
-		}
-		c, err := scaler.ParseConfig(text)
-		if err != nil {
-			return nil, yamlerror.In(config, err)
-		}
-		return scaler.New(c, logger(con)), nil
-	})
-	flags := cmd.Flags()
-	flags.StringVar(&config, "config", config, "YAML file with the rules for scaling")
 	return cmd
 }
 

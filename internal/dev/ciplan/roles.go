@@ -15,7 +15,7 @@ const (
 	nodeFolder  = "images/node"
 )
 
-// role is a subcommand of `ddsctl node`, such as "web" or "workqueue scaler".
+// role is a subcommand of `ddsctl node`, such as "web" or "workqueue worker".
 type role struct {
 	// code has the files of rolesFolder that the role uses, and the folders of the packages that implement it.
 	code map[string]bool

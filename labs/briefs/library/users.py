@@ -12,7 +12,6 @@ import math
 import time
 import traceback
 from collections.abc import Awaitable, Callable
-from types import SimpleNamespace
 from typing import Any
 
 from parts import Failed, Neighbours, Node, segments, serve, sign, spawn
@@ -67,9 +66,6 @@ class Unmeasured(Exception):
     """The tester has not done enough for a pass to prove anything. ddsctl measures again."""
 
 
-Busy = Unmeasured  # deprecated, for copies of released briefs
-
-
 async def until(seconds: float, done: Callable[[], object]) -> bool:
     """Reports whether something comes true in time."""
     deadline = time.monotonic() + seconds
@@ -85,8 +81,6 @@ def _argument(word: str) -> float | str:
 
 
 class Users:
-    stalls = SimpleNamespace(hindered=lambda since: False)  # deprecated, like Busy
-
     def __init__(self) -> None:
         self.fronts = Neighbours("FRONTS")
         self.visits: list[Visit] = []
@@ -245,7 +239,7 @@ class Users:
         return f"{good} responses"
 
     async def check_stall(self, seconds: float) -> str:
-        """Clears responsive until the next check. It is deprecated, because it cannot tell whether work waits."""
+        """Clears responsive until the next check. Only stored copies of briefs call it."""
         self.responsive.clear()
         await asyncio.sleep(seconds)
         return ""

@@ -1,7 +1,6 @@
 package labs
 
 import (
-	"embed"
 	"fmt"
 	"io/fs"
 	"path"
@@ -19,12 +18,6 @@ import (
 
 // embedded has the labs of the book. BookOrder has their order.
 var embedded = book.Files
-
-// retiredFiles has a folder retired/SLUG for each lab with files of variants that the lab no longer uses, but that
-// earlier copies of it still borrow.
-//
-//go:embed retired
-var retiredFiles embed.FS
 
 // Entry is one lab of the catalogue, with the data for lists.
 type Entry struct {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
-	"path"
 	"slices"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
@@ -94,9 +93,6 @@ func borrowed(lab *format.Lab, files fs.FS) map[string][]byte {
 	if lab.CopyOf != "" {
 		if original, err := originalOf(lab.CopyOf); err == nil {
 			originals = append(originals, original)
-		}
-		if retired, err := inCatalogue(retiredFiles, path.Join("retired", lab.CopyOf)); err == nil {
-			originals = append(originals, retired)
 		}
 	}
 	if original, ok := markOf(files).original(); ok {

@@ -61,7 +61,6 @@ type Client struct {
 	registry string
 
 	owner string
-	owned sync.Map // its keys are the projects whose names refer to the owner's namespaces
 
 	pingTimeout time.Duration
 

@@ -15,16 +15,14 @@ import (
 // before ctx is done, it sends the reason as an error.
 func (c *Client) Events(ctx context.Context, project string) (<-chan engine.Event, <-chan error) {
 	out, errs := make(chan engine.Event), make(chan error, 1)
-	var list podList
-	h, err := c.homeOf(ctx, project)
-	if err == nil { // start the watch first, so that the stream includes whatever the caller does next
-		list, err = c.pods(ctx, h.namespace, managed(""))
-	}
+	namespace := c.namespaceOf(project)
+	// Start the watch first, so that the stream includes whatever the caller does next.
+	list, err := c.pods(ctx, namespace, managed(""))
 	go func() {
 		defer close(out)
 		defer close(errs)
 		if err == nil {
-			err = c.tell(ctx, h.namespace, list, out)
+			err = c.tell(ctx, namespace, list, out)
 		}
 		if ctx.Err() == nil {
 			errs <- fmt.Errorf("follow the events of %s: %w", project, err)

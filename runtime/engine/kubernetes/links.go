@@ -52,12 +52,9 @@ func (l *Links) Put(ctx context.Context, r wire.Record) (wire.Record, error) {
 
 // write changes records. nil removes a record.
 func (l *Links) write(ctx context.Context, records map[string]any) error {
-	h, err := l.client.homeOf(ctx, l.project)
-	if err != nil {
-		return err
-	}
-	path := core(h.namespace, "configmaps", journal)
-	err = l.client.patch(ctx, mergePatch, path, map[string]any{"data": records}, nil)
+	namespace := l.client.namespaceOf(l.project)
+	path := core(namespace, "configmaps", journal)
+	err := l.client.patch(ctx, mergePatch, path, map[string]any{"data": records}, nil)
 	if errors.Is(err, engine.ErrNotFound) {
 		maps.DeleteFunc(records, func(_ string, text any) bool { return text == nil })
 		m := meta(l.project, journal, nil)
@@ -76,12 +73,9 @@ func (l *Links) Delete(ctx context.Context, id string) error {
 
 // Records returns the journal, oldest record first.
 func (l *Links) Records(ctx context.Context) ([]wire.Record, error) {
-	h, err := l.client.homeOf(ctx, l.project)
-	if err != nil {
-		return nil, err
-	}
+	namespace := l.client.namespaceOf(l.project)
 	var config kube.ConfigMap
-	err = l.client.call(ctx, http.MethodGet, core(h.namespace, "configmaps", journal), nil, nil, &config)
+	err := l.client.call(ctx, http.MethodGet, core(namespace, "configmaps", journal), nil, nil, &config)
 	if ignoreAbsent(err) != nil {
 		return nil, fmt.Errorf("read the journal of faults of %s: %w", l.project, err)
 	}
@@ -190,17 +184,14 @@ func (l *Links) Renew(ctx context.Context) error {
 // enforce creates a policy for each container with a cut link, and removes policies that are no longer needed. Each
 // container always has one policy or the other, so no link opens in between.
 func (l *Links) enforce(ctx context.Context, records []wire.Record) error {
-	h, err := l.client.homeOf(ctx, l.project)
+	namespace := l.client.namespaceOf(l.project)
+	list, err := l.client.pods(ctx, namespace, managed(""))
 	if err != nil {
 		return err
 	}
-	list, err := l.client.pods(ctx, h.namespace, managed(""))
-	if err != nil {
-		return err
-	}
-	wanted := cutPolicies(l.project, h.namespace, list.Items, records)
+	wanted := cutPolicies(l.project, namespace, list.Items, records)
 	for name, policy := range wanted {
-		if err := l.client.apply(ctx, policies(h.namespace, policy.Name), policy); err != nil {
+		if err := l.client.apply(ctx, policies(namespace, policy.Name), policy); err != nil {
 			return fmt.Errorf("cut links of %s: %w", name, err)
 		}
 	}
@@ -210,7 +201,7 @@ func (l *Links) enforce(ctx context.Context, records []wire.Record) error {
 			mark = yes
 		}
 		change := map[string]any{"metadata": map[string]any{"labels": map[string]any{labelCut: mark}}}
-		path := core(h.namespace, "pods", pod.Name)
+		path := core(namespace, "pods", pod.Name)
 		if err := ignoreAbsent(l.client.patch(ctx, mergePatch, path, change, nil)); err != nil {
 			return fmt.Errorf("cut links of %s: %w", pod.Name, err)
 		}
@@ -219,14 +210,14 @@ func (l *Links) enforce(ctx context.Context, records []wire.Record) error {
 		Items []kube.NetworkPolicy `json:"items"`
 	}
 	cuts := managed("," + labelCut + "=" + yes)
-	if err := l.client.call(ctx, http.MethodGet, policies(h.namespace), cuts, nil, &there); err != nil {
+	if err := l.client.call(ctx, http.MethodGet, policies(namespace), cuts, nil, &there); err != nil {
 		return err
 	}
 	for _, policy := range there.Items {
 		if _, cut := wanted[policy.Labels[labelPod]]; cut {
 			continue
 		}
-		path := policies(h.namespace, policy.Name)
+		path := policies(namespace, policy.Name)
 		if err := ignoreAbsent(l.client.call(ctx, http.MethodDelete, path, nil, nil, nil)); err != nil {
 			return fmt.Errorf("heal links of %s: %w", policy.Labels[labelPod], err)
 		}

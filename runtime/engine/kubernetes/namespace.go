@@ -29,17 +29,11 @@ func managed(more string) url.Values {
 func (c *Client) namespace(ctx context.Context, project string) (string, error) {
 	wait, cancel := context.WithTimeout(ctx, goneFor)
 	defer cancel()
+	name := c.namespaceOf(project)
 	for {
-		h, err := c.homeOf(ctx, project)
-		if err != nil {
-			return "", err
-		}
-
-		name := h.namespace
 		var there kube.Namespace
-		err = c.call(ctx, http.MethodGet, "/api/v1/namespaces/"+name, nil, nil, &there)
+		err := c.call(ctx, http.MethodGet, "/api/v1/namespaces/"+name, nil, nil, &there)
 		switch {
-		case errors.Is(err, engine.ErrNotFound) && h.ownerless: // it has just been deleted
 		case errors.Is(err, engine.ErrNotFound):
 			made := kube.Namespace{APIVersion: "v1", Kind: "Namespace"}
 			made.Name, made.Annotations = name, map[string]string{noteName: project}
@@ -68,10 +62,8 @@ func (c *Client) namespace(ctx context.Context, project string) (string, error) 
 	}
 }
 
-// isOurs reports whether ddsctl has created a namespace, with or without an owner.
-func isOurs(namespace kube.Namespace) bool {
-	return namespace.Labels[labelOwner] != "" || namespace.Labels[labelManaged] == manager
-}
+// isOurs reports whether ddsctl has created a namespace.
+func isOurs(namespace kube.Namespace) bool { return namespace.Labels[labelOwner] != "" }
 
 // isFor reports whether ddsctl has created a namespace for a project.
 func isFor(namespace kube.Namespace, project string) bool {
@@ -80,11 +72,7 @@ func isFor(namespace kube.Namespace, project string) bool {
 
 // Sweep removes the namespace of a project without containers, networks and volumes. An interrupted command may leave one.
 func (c *Client) Sweep(ctx context.Context, project string) error {
-	h, err := c.homeOf(ctx, project)
-	if err != nil {
-		return err
-	}
-	return c.sweep(ctx, h.namespace)
+	return c.sweep(ctx, c.namespaceOf(project))
 }
 
 // exists reports whether a list has an object that is not being deleted.

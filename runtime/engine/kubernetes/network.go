@@ -104,11 +104,11 @@ func volumeOf(claim kube.PersistentVolumeClaim) engine.Volume {
 // RemoveVolume removes a volume and its contents. It returns nil if the volume does not exist, and an error if a
 // container uses it.
 func (c *Client) RemoveVolume(ctx context.Context, name string) error {
-	homes, err := c.homes(ctx)
+	namespaces, err := c.namespaces(ctx)
 	if err != nil {
 		return err
 	}
-	for _, namespace := range ownFirst(homes) { // a project without an owner may have a volume of the same name
+	for _, namespace := range namespaces {
 		var claim kube.PersistentVolumeClaim
 		err := c.call(ctx, http.MethodGet, core(namespace, "persistentvolumeclaims", short(name)), nil, nil, &claim)
 		if errors.Is(err, engine.ErrNotFound) || err == nil && claim.Annotations[noteName] != name {

@@ -128,16 +128,11 @@ func healthOf(pod kube.Pod, phase engine.Phase) engine.Health {
 
 // State returns all objects that ddsctl created for a project.
 func (c *Client) State(ctx context.Context, project string) (engine.State, error) {
-	h, err := c.homeOf(ctx, project)
-	if err != nil {
-		return engine.State{}, err
-	}
-	return c.state(ctx, h)
+	return c.state(ctx, c.namespaceOf(project))
 }
 
-func (c *Client) state(ctx context.Context, h home) (engine.State, error) {
-	namespace := h.namespace
-	state := engine.State{Namespace: namespace, Ownerless: h.ownerless}
+func (c *Client) state(ctx context.Context, namespace string) (engine.State, error) {
+	state := engine.State{Namespace: namespace}
 	var services struct {
 		Items []kube.Service `json:"items"`
 	}
@@ -212,7 +207,7 @@ func (c *Client) Projects(ctx context.Context) (map[string]engine.State, error) 
 
 // all is like Projects, but also returns the projects that are not labs.
 func (c *Client) all(ctx context.Context) (map[string]engine.State, error) {
-	homes, err := c.homes(ctx)
+	namespaces, err := c.namespaces(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -220,9 +215,9 @@ func (c *Client) all(ctx context.Context) (map[string]engine.State, error) {
 	all := map[string]engine.State{}
 	group, asking := errgroup.WithContext(ctx)
 	group.SetLimit(8)
-	for project, h := range homes {
+	for project, namespace := range namespaces {
 		group.Go(func() error {
-			state, err := c.state(asking, h)
+			state, err := c.state(asking, namespace)
 			mu.Lock()
 			defer mu.Unlock()
 			if err == nil && !state.Empty() {

@@ -57,7 +57,7 @@ func TestALearnersCopyContainsNoSolutions(t *testing.T) {
 	}
 }
 
-func TestAnEarlierCopyStillFindsTheFilesOfItsVariants(t *testing.T) {
+func TestACopyOpensWithoutAVariantThatTheCatalogueNoLongerHas(t *testing.T) {
 	dir := t.TempDir()
 	fixture.Write(t, dir, map[string]string{
 		"compose.yaml": "name: optional-dependency\nservices: {shop: {image: ddsctl/node, configs: [shop]}}\n" +
@@ -67,11 +67,9 @@ func TestAnEarlierCopyStillFindsTheFilesOfItsVariants(t *testing.T) {
 		"shop.yaml": "calls: []\n",
 	})
 
-	contents := fixture.Open(t, dir, "bulkhead").Contents
-	require.Len(t, contents, 1)
-	for _, text := range contents {
-		require.Contains(t, string(text), "limit: 4")
-	}
+	require.Len(t, fixture.Open(t, dir, "").Contents, 1)
+	_, err := labs.Open(t.Context(), dir, labs.Options{Variant: "bulkhead"})
+	require.ErrorContains(t, err, "shop-bulkhead.yaml")
 }
 
 func TestACopyPrefersItsOwnFileOfAVariant(t *testing.T) {

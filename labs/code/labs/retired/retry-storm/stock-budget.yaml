@@ -1,4 +1,0 @@
-calls:
-  - {url: "http://database:8080/", attempts: 3, budget: 0.1, timeout: 220ms}
-# Calls carry the trace ID of their request, so that the dashboard can draw all calls of one request.
-tracing: {ratio: 0}
