@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/goccy/go-yaml"
-	"github.com/invopop/jsonschema"
 
 	"github.com/ddsctl/ddsctl/labs/code/strict"
 )
@@ -72,15 +71,15 @@ func (m Misconceptions) Sentences(exercise string) (map[string]string, error) {
 	return sentences, nil
 }
 
-// JSONSchema describes the sentences to editors.
-func (Misconceptions) JSONSchema() *jsonschema.Schema {
-	return &jsonschema.Schema{
-		AnyOf: []*jsonschema.Schema{
-			{Type: "object", AdditionalProperties: &jsonschema.Schema{Type: "string"}},
-			{Type: "string", Pattern: "^" + sealMark},
-		},
-		Description: "sentences by the key of a wrong choice, or by low and high; or all of them after sealed:",
-	}
+// Schema describes the sentences to editors.
+func (Misconceptions) Schema() string {
+	return `{
+		"description": "sentences by the key of a wrong choice, or by low and high; or all of them after sealed:",
+		"anyOf": [
+			{"type": "object", "additionalProperties": {"type": "string"}},
+			{"type": "string", "pattern": "^` + sealMark + `"}
+		]
+	}`
 }
 
 // WrongAnswers returns the keys that the misconceptions of an exercise can have.

@@ -12,8 +12,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/invopop/jsonschema"
-
 	"github.com/ddsctl/ddsctl/labs/code/strict"
 	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/lazyre"
@@ -41,10 +39,13 @@ type Personal struct {
 // Values are the possible values of a parameter: numbers or words.
 type Values []string
 
-// JSONSchema describes the values to editors.
-func (Values) JSONSchema() *jsonschema.Schema {
-	return &jsonschema.Schema{Type: "array", Description: "the possible values of a parameter",
-		Items: &jsonschema.Schema{AnyOf: []*jsonschema.Schema{{Type: "number"}, {Type: "string"}}}}
+// Schema describes the values to editors.
+func (Values) Schema() string {
+	return `{
+		"description": "the possible values of a parameter",
+		"type": "array",
+		"items": {"anyOf": [{"type": "number"}, {"type": "string"}]}
+	}`
 }
 
 // Drawn describes how an exercise was made personal.

@@ -5,8 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/invopop/jsonschema"
-
 	"github.com/ddsctl/ddsctl/labs/code/strict"
 	"github.com/ddsctl/ddsctl/labs/code/workload"
 )
@@ -38,9 +36,9 @@ func (s *RouteStatus) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// JSONSchema allows numbers and words.
-func (RouteStatus) JSONSchema() *jsonschema.Schema {
-	return &jsonschema.Schema{OneOf: []*jsonschema.Schema{{Type: "integer"}, {Type: "string", Pattern: "^[^,*]+$"}}}
+// Schema allows numbers and words.
+func (RouteStatus) Schema() string {
+	return `{"oneOf": [{"type": "integer"}, {"type": "string", "pattern": "^[^,*]+$"}]}`
 }
 
 func (c *check) routes(routes []Route) {

@@ -11,8 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/invopop/jsonschema"
-
 	"github.com/ddsctl/ddsctl/labs/code/diag"
 )
 
@@ -247,16 +245,15 @@ func read(to *string, text []byte) error {
 	return nil
 }
 
-// JSONSchema describes an answer to editors.
-func (Answer) JSONSchema() *jsonschema.Schema {
-	key := &jsonschema.Schema{Type: "string"}
-	return &jsonschema.Schema{
-		AnyOf:       []*jsonschema.Schema{key, {Type: "array", Items: key, MinItems: new(uint64(1))}},
-		Description: "the key of the correct choice, a list of such keys, or their salted hashes after sealed:",
-	}
+// Schema describes an answer to editors.
+func (Answer) Schema() string {
+	return `{
+		"description": "the key of the correct choice, a list of such keys, or their salted hashes after sealed:",
+		"anyOf": [{"type": "string"}, {"type": "array", "items": {"type": "string"}, "minItems": 1}]
+	}`
 }
 
-// JSONSchema describes a text to editors.
-func (Secret) JSONSchema() *jsonschema.Schema {
-	return &jsonschema.Schema{Type: "string", Description: "a text in Markdown, or a sealed text after sealed:"}
+// Schema describes a text to editors.
+func (Secret) Schema() string {
+	return `{"description": "a text in Markdown, or a sealed text after sealed:", "type": "string"}`
 }

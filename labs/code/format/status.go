@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
-
-	"github.com/invopop/jsonschema"
 )
 
 // StatusRange is an HTTP status or a range of statuses, written as 200 or 200-299.
@@ -43,13 +41,13 @@ func (r StatusRange) MarshalText() ([]byte, error) {
 	return fmt.Appendf(nil, "%d-%d", r[0], r[1]), nil
 }
 
-// JSONSchema describes the range to editors.
-func (StatusRange) JSONSchema() *jsonschema.Schema {
-	return &jsonschema.Schema{
-		Description: "an HTTP status, or a range such as 200-299",
-		OneOf: []*jsonschema.Schema{
-			{Type: "integer", Minimum: "100", Maximum: "599"},
-			{Type: "string", Pattern: "^[1-5][0-9][0-9](-[1-5][0-9][0-9])?$"},
-		},
-	}
+// Schema describes the range to editors.
+func (StatusRange) Schema() string {
+	return `{
+		"description": "an HTTP status, or a range such as 200-299",
+		"oneOf": [
+			{"type": "integer", "minimum": 100, "maximum": 599},
+			{"type": "string", "pattern": "^[1-5][0-9][0-9](-[1-5][0-9][0-9])?$"}
+		]
+	}`
 }

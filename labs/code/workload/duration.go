@@ -3,8 +3,6 @@ package workload
 import (
 	"fmt"
 	"time"
-
-	"github.com/invopop/jsonschema"
 )
 
 // Duration is a duration that is written as "10s", "1m30s" or "250ms".
@@ -51,12 +49,12 @@ func (d *Duration) UnmarshalYAML(decode func(any) error) error {
 	return d.UnmarshalText([]byte(text))
 }
 
-// JSONSchema describes the Duration to editors.
-func (Duration) JSONSchema() *jsonschema.Schema {
-	return &jsonschema.Schema{
-		Type:        "string",
-		Pattern:     `^([0-9]+(\.[0-9]*)?(ns|us|µs|ms|s|m|h))+$`,
-		Description: "a duration, such as 250ms, 10s or 1m30s",
-		Examples:    []any{"10s"},
-	}
+// Schema describes the Duration to editors.
+func (Duration) Schema() string {
+	return `{
+		"description": "a duration, such as 250ms, 10s or 1m30s",
+		"type": "string",
+		"pattern": "^([0-9]+(\\.[0-9]*)?(ns|us|µs|ms|s|m|h))+$",
+		"examples": ["10s"]
+	}`
 }

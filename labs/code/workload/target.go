@@ -10,8 +10,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/invopop/jsonschema"
-
 	"github.com/ddsctl/ddsctl/lib/lazyre"
 	"github.com/ddsctl/ddsctl/lib/redact"
 )
@@ -227,12 +225,11 @@ func (t Targets) plain() any {
 	return []string(t)
 }
 
-// JSONSchema describes Targets to editors.
-func (Targets) JSONSchema() *jsonschema.Schema {
-	address := &jsonschema.Schema{Type: "string", Pattern: "^(" + strings.Join(Schemes(), "|") + ")://.+$"}
-	one := uint64(1)
-	return &jsonschema.Schema{
-		Description: "the address for the requests, as a URL, or a list of URLs that are used in turn",
-		OneOf:       []*jsonschema.Schema{address, {Type: "array", Items: address, MinItems: &one}},
-	}
+// Schema describes Targets to editors.
+func (Targets) Schema() string {
+	address := `{"type": "string", "pattern": "^(` + strings.Join(Schemes(), "|") + `)://.+$"}`
+	return `{
+		"description": "the address for the requests, as a URL, or a list of URLs that are used in turn",
+		"oneOf": [` + address + `, {"type": "array", "items": ` + address + `, "minItems": 1}]
+	}`
 }

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/goccy/go-yaml"
-	"github.com/invopop/jsonschema"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/ddsctl/ddsctl/labs/code/strict"
 	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/property"
 )
@@ -224,7 +224,7 @@ func TestTargetsAreTakenApart(t *testing.T) {
 }
 
 func TestTheSchemaNamesDistributionsAndTakesDurationsAsText(t *testing.T) {
-	schema, err := json.Marshal((&jsonschema.Reflector{}).Reflect(workload.Spec{}))
+	schema, err := strict.Schema(&workload.Spec{}, "", "a workload", []byte("{}"))
 	require.NoError(t, err)
 	require.Contains(t, string(schema), `"zipfian"`)
 	require.Contains(t, string(schema), "250ms")
