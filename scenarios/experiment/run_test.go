@@ -22,7 +22,6 @@ import (
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
 	"github.com/ddsctl/ddsctl/scenarios/step"
-	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 	"github.com/ddsctl/ddsctl/scenarios/trial"
 )
 
@@ -110,8 +109,10 @@ func (s *shop) TrafficRevision(context.Context) (revision int64, _ error) {
 	return revision, nil
 }
 
-func (*shop) Scale(context.Context, map[string]int) error     { return errors.ErrUnsupported }
-func (*shop) Traffic(context.Context) (*client.Client, error) { return nil, errors.ErrUnsupported }
+func (*shop) Scale(context.Context, map[string]int) error { return errors.ErrUnsupported }
+func (*shop) RunningWorkloads(context.Context) ([]workload.Spec, error) {
+	return nil, errors.ErrUnsupported
+}
 
 func (s *shop) HealAll(context.Context) error {
 	s.change(func() { s.faults = nil })

@@ -12,10 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/judge/observe"
-	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
 
 func TestAWaitSaysWhatItIsForAndHowLongItCanTake(t *testing.T) {
@@ -57,7 +57,8 @@ type readShop struct {
 	first string
 }
 
-func (s *readShop) Traffic(context.Context) (*client.Client, error) {
+func (s *readShop) RunningWorkloads(context.Context) ([]workload.Spec, error) {
+
 	s.change(func() { s.first = cmp.Or(s.first, fmt.Sprint(s.node.Health, " at ", s.rate)) })
 	return nil, errors.ErrUnsupported
 }

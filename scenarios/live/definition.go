@@ -2,6 +2,7 @@ package live
 
 import (
 	"maps"
+	"slices"
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/types"
@@ -30,7 +31,6 @@ func (l *Lab) watching() collect.Options {
 	}
 	spec := l.Definition.Spec()
 	ends := endings(spec)
-	readers, commands := component.Readers(), component.CommandReaders()
 	options.Healthchecks = map[string]ready.Probe{}
 	for _, name := range l.Definition.Project.ServiceNames() {
 		if check, has := ready.FromHealthcheck(l.Definition.Project.Services[name].HealthCheck); has {
@@ -48,9 +48,7 @@ func (l *Lab) watching() collect.Options {
 				c.Kind = s.Reader
 			}
 		}
-		_, reads := readers[c.Kind]
-		_, runs := commands[c.Kind]
-		if reads || runs {
+		if slices.Contains(component.Kinds(), c.Kind) {
 			options.Components[name] = c
 		}
 	}

@@ -26,6 +26,23 @@ func (l *Lab) Traffic(ctx context.Context) (*client.Client, error) {
 	return client.Dial(connection).Hiding(l.filter()), nil
 }
 
+// RunningWorkloads returns the workloads that the lab's traffic client is sending.
+func (l *Lab) RunningWorkloads(ctx context.Context) ([]workload.Spec, error) {
+	c, err := l.Traffic(ctx)
+	if err != nil {
+		return nil, err
+	}
+
+	all, err := c.Show(ctx, false)
+	var running []workload.Spec
+	for _, status := range all {
+		if status.Now != nil {
+			running = append(running, status.Workload)
+		}
+	}
+	return running, err
+}
+
 // StartTraffic starts workloads. Without arguments, it starts all workloads of the lab that are not running.
 func (l *Lab) StartTraffic(ctx context.Context, specs ...workload.Spec) error {
 	c, err := l.Traffic(ctx)

@@ -17,7 +17,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/userfile"
 	"github.com/ddsctl/ddsctl/runtime/control"
 	"github.com/ddsctl/ddsctl/runtime/helper"
-	"github.com/ddsctl/ddsctl/scenarios/history/drive"
+	"github.com/ddsctl/ddsctl/scenarios/history/drive/clients"
 	trafficclient "github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
 
@@ -58,7 +58,7 @@ func nodeClient(ctx context.Context, con *console.Console, o nodeClientOptions) 
 	}
 
 	parts, ctx := errgroup.WithContext(ctx)
-	handlers := control.Merge(role.Handlers(), drive.Handlers())
+	handlers := control.Merge(role.Handlers(), clients.Handlers())
 	if o.temporary {
 		owner := trafficclient.NewOwner()
 		handlers = control.Merge(handlers, owner.Handlers())

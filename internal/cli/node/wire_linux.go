@@ -11,7 +11,7 @@ import (
 	"github.com/ddsctl/ddsctl/internal/console"
 	"github.com/ddsctl/ddsctl/internal/version"
 	"github.com/ddsctl/ddsctl/runtime/control"
-	"github.com/ddsctl/ddsctl/runtime/telemetry/probe"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/probe/watcher"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/agent"
 )
@@ -35,7 +35,7 @@ func runWire(ctx context.Context, con *console.Console, o wireOptions) (err erro
 	defer running.Wait()
 	defer cancel()                        // before the wait
 	running.Go(func() { _ = a.Run(ctx) }) // only ends with ctx
-	return control.Serve(ctx, listener, control.Merge(a.Handlers(), probe.Handlers(probe.Options{})))
+	return control.Serve(ctx, listener, control.Merge(a.Handlers(), watcher.Handlers(watcher.Options{})))
 }
 
 func runFence(ctx context.Context, ask wire.FenceAsk) (wire.FenceReply, error) {

@@ -15,12 +15,12 @@ import (
 
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/labs"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/experiment"
 	"github.com/ddsctl/ddsctl/scenarios/judge/hostload"
-	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
 
 // countedLab is a lab whose command `break` takes five seconds. Use it in a synctest bubble.
@@ -39,7 +39,8 @@ func (*countedLab) Reserve(context.Context) (func(), error)           { return f
 func (*countedLab) TrafficRevision(context.Context) (int64, error)    { return 0, nil }
 func (*countedLab) Faults(context.Context) ([]telemetry.Fault, error) { return nil, nil }
 
-func (*countedLab) Traffic(context.Context) (*client.Client, error) {
+func (*countedLab) RunningWorkloads(context.Context) ([]workload.Spec, error) {
+
 	return nil, errors.ErrUnsupported
 }
 

@@ -15,7 +15,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/assemble"
-	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/component/reader"
 )
 
 // atOnce is the maximum number of concurrent commands in containers.
@@ -97,7 +97,7 @@ func (c *collector) askUsage(ctx context.Context, state engine.State) {
 // pollInside runs commands in the containers for data that is only available there: metrics of components that do not
 // publish them, and readiness commands.
 func (c *collector) pollInside(ctx context.Context) {
-	readers := component.CommandReaders()
+	readers := reader.CommandsByKind()
 	lastCommands := time.Time{}
 	wait := insideEvery / 2 // the first rates need a second reading
 	for ctx.Err() == nil {
@@ -116,7 +116,7 @@ func (c *collector) pollInside(ctx context.Context) {
 	}
 }
 
-func (c *collector) looksInside(state engine.State, readers map[string]component.CommandReader) bool {
+func (c *collector) looksInside(state engine.State, readers map[string]reader.CommandReader) bool {
 	for _, container := range helper.Nodes(state) {
 		if _, ok := readers[c.options.Components[container.Service].Kind]; ok || len(commandProbes(c.options.Probes[container.Service])) > 0 {
 			return true
@@ -135,7 +135,9 @@ func commandProbes(probes []ready.Probe) []ready.Probe {
 	return commands
 }
 
-func (c *collector) lookInside(ctx context.Context, state engine.State, readers map[string]component.CommandReader, commands bool) {
+func (c *collector) lookInside(
+	ctx context.Context, state engine.State, readers map[string]reader.CommandReader, commands bool,
+) {
 	group := errgroup.Group{}
 	group.SetLimit(atOnce)
 	there := map[string]bool{}
@@ -144,9 +146,9 @@ func (c *collector) lookInside(ctx context.Context, state engine.State, readers 
 			continue
 		}
 		there[container.ID] = true
-		if reader, ok := readers[c.options.Components[container.Service].Kind]; ok {
+		if command, ok := readers[c.options.Components[container.Service].Kind]; ok {
 			group.Go(func() error {
-				reading, err := c.read(ctx, container.ID, reader)
+				reading, err := c.read(ctx, container.ID, command)
 				c.latest.set(func() {
 					delete(c.latest.refused, container.ID)
 					if err != nil {
@@ -183,7 +185,7 @@ const maxSaid = 1 << 20
 // pile up, take the node's processor time, and block the statistics of all containers in Docker 20.10.
 const minNanoCPUs = 0.05e9
 
-func (c *collector) read(ctx context.Context, id string, reader component.CommandReader) (assemble.Reading, error) {
+func (c *collector) read(ctx context.Context, id string, command reader.CommandReader) (assemble.Reading, error) {
 	ctx, cancel := context.WithTimeout(ctx, insideEvery)
 	defer cancel()
 	detail, err := c.engine.Detail(ctx, id) // a fault can change the limit at any time
@@ -191,14 +193,14 @@ func (c *collector) read(ctx context.Context, id string, reader component.Comman
 		return assemble.Reading{}, errors.New("the command that reads its statistics would take too long")
 	}
 	var out, said bounded
-	code, err := c.engine.Exec(ctx, id, engine.ExecSpec{Command: reader.Command(), Stdout: &out, Stderr: &said})
+	code, err := c.engine.Exec(ctx, id, engine.ExecSpec{Command: command.Command(), Stdout: &out, Stderr: &said})
 	if err == nil && code != 0 {
-		err = fmt.Errorf("%s: exit code %d: %s", reader.Command()[0], code, strings.TrimSpace(said.String()))
+		err = fmt.Errorf("%s: exit code %d: %s", command.Command()[0], code, strings.TrimSpace(said.String()))
 	}
 	if err != nil {
 		return assemble.Reading{}, err
 	}
-	reading, err := reader.Parse(&out)
+	reading, err := command.Parse(&out)
 	return assemble.Reading{Time: time.Now(), Reading: reading}, err
 }
 

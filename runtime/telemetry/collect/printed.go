@@ -12,6 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/assemble"
 	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/component/reader"
 )
 
 // Printer is a command that prints metrics in Prometheus' text format. They become the Series of its node.
@@ -33,7 +34,7 @@ type printerReader []string
 
 func (p printerReader) Command() []string { return p }
 
-func (printerReader) Parse(in io.Reader) (component.Reading, error) { return component.ParseSeries(in) }
+func (printerReader) Parse(in io.Reader) (component.Reading, error) { return reader.ParseSeries(in) }
 
 // pollPrinter repeats the i-th Printer.
 func (c *collector) pollPrinter(ctx context.Context, i int) {

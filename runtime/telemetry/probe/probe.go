@@ -3,11 +3,7 @@
 // ports that the wire ignores. Observing a lab is therefore not counted as its traffic, and still works if a fault has
 // cut off a node.
 //
-// In the helper:
-//
-//	handlers := control.Merge(agent.Handlers(), probe.Handlers(probe.Options{}))
-//
-// On the host:
+// Package watcher runs in the helper. This package has the messages, and the host's side:
 //
 //	for sample, err := range probe.Watch(ctx, client, probe.Ask{Interval: 500 * time.Millisecond, Nodes: nodes}) { ... }
 package probe
@@ -53,7 +49,7 @@ type Node struct {
 
 // Component describes how to read a node's metrics.
 type Component struct {
-	Kind     string `json:"kind"` // a key of component.Readers
+	Kind     string `json:"kind"` // one of component.Kinds
 	Port     uint16 `json:"port,omitempty"`
 	Path     string `json:"path,omitempty"`
 	User     string `json:"user,omitempty"`

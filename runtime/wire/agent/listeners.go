@@ -7,7 +7,7 @@ import (
 	"net/netip"
 	"time"
 
-	dial "github.com/ddsctl/ddsctl/runtime/telemetry/probe"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/probe/watcher"
 	"github.com/ddsctl/ddsctl/runtime/wire/nft"
 )
 
@@ -46,7 +46,7 @@ func (a *Agent) findListeners() (found bool) {
 }
 
 func accepts(ctx context.Context, address netip.AddrPort) bool {
-	conn, err := dial.NewDialer().DialContext(ctx, "tcp", address.String())
+	conn, err := watcher.NewDialer().DialContext(ctx, "tcp", address.String())
 	if err != nil {
 		return false
 	}

@@ -12,7 +12,6 @@ import (
 	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/scenarios/judge/response"
-	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
 
 // MinHealthy is how many healthy responses show what is usual.
@@ -21,7 +20,7 @@ const MinHealthy = 6
 // Lab has workloads whose users can be imitated.
 type Lab interface {
 	sender
-	Traffic(ctx context.Context) (*client.Client, error)
+	RunningWorkloads(ctx context.Context) ([]workload.Spec, error)
 }
 
 // sender acts as one more user of a workload.
@@ -43,19 +42,18 @@ type Plan struct {
 // Take returns some successful responses of each workload that only reads over HTTP, by its name. It ignores errors:
 // the users' figures show them.
 func (p Plan) Take(ctx context.Context, lab Lab) map[string][]response.Reply {
-	traffic, err := lab.Traffic(ctx)
+	running, err := lab.RunningWorkloads(ctx)
 	if err != nil {
 		return nil
 	}
-	running, _ := traffic.Show(ctx, false)
 
 	ctx, cancel := context.WithTimeout(ctx, p.Timeout)
 	defer cancel()
 	samples := make([][]response.Reply, len(running))
 	var readers sync.WaitGroup
-	for i, status := range running {
-		if status.Now != nil && onlyReads(status.Workload) {
-			readers.Go(func() { samples[i] = p.read(ctx, lab, status.Workload.Name) })
+	for i, spec := range running {
+		if onlyReads(spec) {
+			readers.Go(func() { samples[i] = p.read(ctx, lab, spec.Name) })
 		}
 	}
 	readers.Wait()
@@ -63,7 +61,7 @@ func (p Plan) Take(ctx context.Context, lab Lab) map[string][]response.Reply {
 	byName := map[string][]response.Reply{}
 	for i, sample := range samples {
 		if len(sample) > 0 {
-			byName[running[i].Workload.Name] = sample
+			byName[running[i].Name] = sample
 		}
 	}
 	return byName

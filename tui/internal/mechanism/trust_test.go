@@ -12,7 +12,7 @@ import (
 	"github.com/ddsctl/ddsctl/lib/draw/cell"
 	"github.com/ddsctl/ddsctl/lib/draw/theme"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
-	"github.com/ddsctl/ddsctl/runtime/telemetry/component"
+	"github.com/ddsctl/ddsctl/runtime/telemetry/component/reader"
 )
 
 func labelled(name, stat string, values map[string]float64) telemetry.Node {
@@ -167,7 +167,7 @@ func TestALevelIsWholeEvenIfNotAllItsValuesAreRead(t *testing.T) {
 	for queue := range 500 {
 		fmt.Fprintf(&page, "keys{queue=\"%d\"} 1\n", queue)
 	}
-	reading, err := component.ParseSeries(strings.NewReader(page.String()))
+	reading, err := reader.ParseSeries(strings.NewReader(page.String()))
 	require.NoError(t, err)
 	broker := node("broker", "keys", 500)
 	for _, s := range reading.Series {

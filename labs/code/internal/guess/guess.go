@@ -130,17 +130,16 @@ func Listener(
 var kindWord = lazyre.New(`^[a-z][a-z0-9-]*$`)
 
 func (g *guesser) services() {
-	readers := component.Readers()
 	g.line("\nservices:")
 	for _, name := range g.names() {
 		s := g.project.Services[name]
 		g.line("  %s:", name)
 		kind := g.kindOf(name)
-		switch _, read := readers[kind]; {
+		switch {
 		case !kindWord.MatchString(kind):
 			kind = "service"
 			g.line("    kind: %s", kind)
-		case read:
+		case slices.Contains(component.Kinds(), kind):
 			g.line("    kind: %s # from the image %s; ddsctl reads its statistics", kind, s.Image)
 		default:
 			g.line("    kind: %s # from the image %s", kind, s.Image)

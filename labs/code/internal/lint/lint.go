@@ -117,9 +117,7 @@ func (l *linter) format() {
 	if chapter, ok := chapterOf(l.folder.Dir); ok && chapter != lab.Chapter {
 		l.at(diag.Error, "chapter", "the lab's folder belongs to chapter %d, not %d", chapter, lab.Chapter)
 	}
-	readers := component.Readers()
-	commands := component.CommandReaders()
-	known := append(slices.Collect(maps.Keys(readers)), slices.Collect(maps.Keys(commands))...)
+	known := component.Kinds()
 	for _, name := range slices.Sorted(maps.Keys(lab.Services)) {
 		s := lab.Services[name]
 		if s.Stats == nil || s.Stats.Off {
@@ -130,7 +128,6 @@ func (l *linter) format() {
 			reader, path = s.Kind, "services."+name+".kind"
 		}
 		if !slices.Contains(known, reader) {
-			slices.Sort(known)
 			l.at(diag.Error, path, "ddsctl cannot read statistics of %q; it supports %s%s", reader,
 				strings.Join(known, ", "), spelling.DidYouMean(reader, known))
 		}
