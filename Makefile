@@ -22,7 +22,12 @@ VCS = $(shell git rev-parse --verify --quiet HEAD >/dev/null 2>&1 && echo true |
 
 export CGO_ENABLED ?= 0
 
-export GOFLAGS := -trimpath $(GOFLAGS)
+# Neither the binary nor a test keeps its debugging information, so the compiler does not produce it.
+export GOFLAGS := -trimpath -gcflags=all=-dwarf=false $(GOFLAGS)
+
+# These only make garbage collections rarer, and change nothing in the result. A compiler collects when it reaches 1 GiB.
+COMPILER_MEMORY = GOGC=off GOMEMLIMIT=1GiB
+TEST_MEMORY = GOGC=400
 
 # An older Go downloads the release that go.mod names, also where that is switched off. `make GOTOOLCHAIN=local` keeps yours.
 export GOTOOLCHAIN = auto
@@ -57,10 +62,10 @@ setup-optional-engine:
 .PHONY: build
 build: ## build the static binary bin/ddsctl, and outside Linux its copy for containers
 	@. .ci/lib/progress; with_progress 'compiling ddsctl' 'the first time, this takes about 5 minutes on two cores' \
-		counting_downloads go build -ldflags='-s -w' -buildvcs=$(VCS) -o $(BIN) ./cmd/ddsctl
+		counting_downloads env $(COMPILER_MEMORY) go build -ldflags='-s -w' -buildvcs=$(VCS) -o $(BIN) ./cmd/ddsctl
 	@[ "$$(uname -s)" = Linux ] || { . .ci/lib/progress; arch=$$(go env GOARCH); \
 		with_progress 'compiling ddsctl for containers' 'the first time, this takes as long again' counting_downloads env GOOS=linux CGO_ENABLED=0 \
-		go build -ldflags='-s -w' -buildvcs=$(VCS) -o $(dir $(BIN))ddsctl-linux-$$arch ./cmd/ddsctl; }
+		$(COMPILER_MEMORY) go build -ldflags='-s -w' -buildvcs=$(VCS) -o $(dir $(BIN))ddsctl-linux-$$arch ./cmd/ddsctl; }
 
 .PHONY: lab
 lab: setup-optional-engine build ## start the first lab, or show its recording if there is no engine (LAB=... for another one)
@@ -72,7 +77,7 @@ check: ## before a commit: format, lint and test what has changed, and replay th
 
 # `make test`, `make slow-test` and `make labs-test` together run every test once.
 # `make vet` has all the checks of the vet pass, which would read every dependency a second time.
-GO_TEST = .ci/tests/run -vet=off -p $(TEST_PACKAGES) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS)
+GO_TEST = env $(TEST_MEMORY) .ci/tests/run -vet=off -p $(TEST_PACKAGES) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS)
 SLOW_TESTS = "^($$(grep '^Test' .ci/tests/slow.txt | paste -sd '|' -))$$"
 
 # The tests that run ddsctl copy this binary instead of linking their own.

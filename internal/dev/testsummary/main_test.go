@@ -25,9 +25,9 @@ func TestEachFailureGetsOneCommand(t *testing.T) {
 	require.Equal(t, `
 To repeat each failure:
 
-    CGO_ENABLED=0 go test -trimpath ./labs -run '^TestOpen$/^a_user'\''s_lab_\(2\)$'
-    CGO_ENABLED=0 go test -trimpath ./labs -run '^TestOpenAgain$'
-    CGO_ENABLED=0 go test -trimpath ./tui
+    CGO_ENABLED=0 go test -trimpath -gcflags=all=-dwarf=false ./labs -run '^TestOpen$/^a_user'\''s_lab_\(2\)$'
+    CGO_ENABLED=0 go test -trimpath -gcflags=all=-dwarf=false ./labs -run '^TestOpenAgain$'
+    CGO_ENABLED=0 go test -trimpath -gcflags=all=-dwarf=false ./tui
 `, out.String())
 }
 
@@ -56,7 +56,7 @@ The slowest packages:
 
 To repeat each failure:
 
-    go test -trimpath ./c
+    go test -trimpath -gcflags=all=-dwarf=false ./c
 `, out.String())
 }
 

@@ -8,6 +8,9 @@ import (
 	"strings"
 )
 
+// buildFlags are those of the Makefile. With others, the command would compile every dependency again.
+const buildFlags = "-trimpath -gcflags=all=-dwarf=false"
+
 // failure is a test that has failed, or a package if Test is empty.
 type failure struct{ Package, Test string }
 
@@ -21,7 +24,7 @@ func (f failure) contains(other failure) bool {
 
 // command returns the command that runs nothing but what has failed.
 func (f failure) command() string {
-	command := "go test -trimpath ." + strings.TrimPrefix(f.Package, module)
+	command := "go test " + buildFlags + " ." + strings.TrimPrefix(f.Package, module)
 	if f.Test == "" {
 		return command
 	}

@@ -53,7 +53,7 @@ func proxy(t *testing.T) {
 	t.Setenv("GOPROXY", "file:///"+strings.TrimPrefix(filepath.ToSlash(dir), "/"))
 	t.Setenv("GOSUMDB", "off")
 	t.Setenv("GOMODCACHE", filepath.Join(dir, "cache"))
-	t.Setenv("GOFLAGS", "-modcacherw") // so that the test's folder can be removed
+	t.Setenv("GOFLAGS", os.Getenv("GOFLAGS")+" -modcacherw") // so that the test's folder can be removed
 	t.Setenv("GOTOOLCHAIN", "local")
 }
 
