@@ -65,11 +65,12 @@ func (p markedProject) runAll(cases []markerCase) {
 			}
 			stdout, stderr, _ := p.on(t).tryWithin(15*time.Minute, args...)
 			shown := stdout + stderr + joinedTexts(t, out)
+			t.Logf("%.600s%.600s", stdout, stderr)
 
 			assert.Regexp(t, strings.ReplaceAll(c.proof, "NAME", p.name), unwrapped(shown), args)
 			p.search(t, shown)
 			for _, named := range savedLog.FindAllStringSubmatch(unwrapped(stdout+stderr), -1) {
-				requirePrivateLog(t, named[1])
+				requirePrivateLog(t, strings.ReplaceAll(named[1], `\_`, "_")) // Markdown escapes it
 			}
 		})
 	}
@@ -142,7 +143,9 @@ func (p markedProject) playIncident(t *testing.T) {
 func TestWhatAServicePrintsStaysOnTheMachine(t *testing.T) {
 	t.Run("in a private copy", func(t *testing.T) {
 		p := newMarkedProject(t, "marker-copy")
+		p.commit("app/web.py", p.read("app/web.py")+"# a harmless change\n")
 		p.runAll(whileDown)
+		require.Contains(t, p.evidence("*/after.log")[0], marker)
 		p.breakService()
 		p.runAll(whileDownAndBroken)
 	})

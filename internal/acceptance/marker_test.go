@@ -35,7 +35,9 @@ var (
 	whileDown = []markerCase{
 		{"explore", ". --only kill_db --hold 3s --html OUT/a.html --save OUT",
 			`db is a single point.*The log is in \S+\.log.*<h1>How .*The log is in`},
-		{"experiment", ". -o markdown", `\| .*failed`},
+		{"experiment", ". -o markdown", `\| db is killed \| all`},
+		{"experiment", ". --before base --fault pause_db --should not-harm -o json",
+			`measurements of each round are in`},
 		{"lab test", ". --trust --only experiments --record OUT/a.jsonl", `"nodes"`},
 		{"lab export", ". --format compose", `/app/start.sh`},
 		{"lab show", ". -o json", `"web"`},
@@ -60,6 +62,7 @@ var (
 		{"scenario report", "outage -o json", withheld},
 		{"scenario report", "outage --html OUT/a.html --pictures OUT", `<h1>The database is killed.*<svg`},
 		{"scenario measure", "outage.yaml --lab NAME --out OUT/model.yaml", `web:`},
+		{"traffic start", "NAME users", `users`},
 		{"tap", "NAME --for 3s -o json --diagram OUT/a.mmd", `"web".*sequenceDiagram`},
 		{"fault inject kill", "NAME db", `db`},
 		{"fault list", "NAME -o json", `"kill"`},

@@ -70,6 +70,28 @@ func TestWithAnEngine(t *testing.T) {
 	t.Setenv(program.EnvNamed, binary)
 	t.Run("a network is broken and left as it was", func(t *testing.T) { testAttach(t, e) })
 	t.Run("a project is started and removed", func(t *testing.T) { testStart(t, e) })
+	t.Run("a failed start quotes the log only on request", testFailedStart)
+}
+
+func testFailedStart(t *testing.T) {
+	const compose = `name: unstartable
+services:
+  web:
+    image: ddsctl/redis
+    entrypoint: [sh, -c, 'echo PRIVATE | tr A-Z a-z; exit 3']
+    healthcheck: {test: [CMD, 'false']}
+`
+	project := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(project, "compose.yaml"), []byte(compose), 0o600))
+	start := func(t testing.TB) { ddstest.Start(t, project) }
+
+	t.Setenv("DDSCTL_SHOW_LOGS", "")
+	message := failure(t, start)
+	require.Regexp(t, `(?s)exited with code 3.*DDSCTL_SHOW_LOGS=1`, message)
+	require.NotContains(t, message, "| private")
+
+	t.Setenv("DDSCTL_SHOW_LOGS", "1")
+	require.Contains(t, failure(t, start), "| private")
 }
 
 func testAttach(t *testing.T, e *docker.Client) {
