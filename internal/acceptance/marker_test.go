@@ -119,7 +119,7 @@ var cannotSeeOutput = map[string][]string{
 	"they handle images, and run no service": {
 		"image build", "image docs", "image export", "image import", "image list", "image load",
 	},
-	"they run in the background, and print to nobody": {"fault keep", "lab forward"},
+	"they run in the background, and print to nobody": {"fault keep", "lab forward", "scenario stand-by"},
 	"it only sends requests to an address":            {"traffic run"},
 }
 
