@@ -5,8 +5,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-scripts=(up status switch implement http redis wire requests dash commands waits) # in the order of the page's rows
-minutes=40                                                                        # the time limit for all of them together
+scripts=(up status switch implement http redis wire requests dash commands) # in the order of the page's rows
+minutes=40                                                                  # the time limit for all of them together
 for script in "$@"; do
 	[[ " ${scripts[*]} " = *" $script "* ]] || { echo "there is no benchmark $script; choose from: ${scripts[*]}" >&2 && exit 2; }
 done

@@ -24,7 +24,7 @@ switch() {
 	valid "${title[$1]}" "$(ejecting) == 1" "did not apply the new configuration"
 }
 
-# The dashboard switches a variant with the same command. ddsctl also replaces a helper container. No fault is active.
+# The dashboard switches a variant with the same command. No fault is active.
 explain Switching "\`lab apply --variant\` is compared with \`docker compose up\`. Both replace the proxy."
 measure switch "switch sharded-redis to another variant" s less
 

@@ -15,10 +15,8 @@ var page string
 // document returns the page in Markdown.
 func document(sections []*section) string {
 	var rows, explanations, facts, programs, names []string
-	var waits []wait
 	for _, s := range sections {
 		rows, programs = append(rows, s.Rows...), append(programs, s.Programs...)
-		waits = append(waits, s.Waits...)
 		for _, e := range s.Explanations {
 			explanations = append(explanations, fmt.Sprintf("**%s.** %s", e.Name, e.Text))
 		}
@@ -33,7 +31,6 @@ func document(sections []*section) string {
 	facts = append(facts, "- other programs: "+strings.Join(slices.Compact(programs), ", "))
 	return strings.NewReplacer(
 		"{rows}", strings.Join(rows, "\n"),
-		"{waits}", waitTable(waits),
 		"{explanations}", strings.Join(explanations, "\n\n"),
 		"{facts}", strings.Join(facts, "\n"),
 	).Replace(page)
@@ -81,11 +78,9 @@ func (m *measure) rows() (rows []string) {
 
 func (c comparison) row() string {
 	m := c.measure
-	return fmt.Sprintf("| %s | %s | %s: %s | **%s** (%s to %s) | %d | %s |", m.Text, m.median(ours), c.peer,
-		m.median(c.peer), digits(c.ratio.median), digits(c.ratio.low), digits(c.ratio.high), c.rounds, c.verdict())
+	return fmt.Sprintf("| %s | %s | %s: %s | **%s** | %d | %s |", m.Text, format(m.median(ours), m.Unit), c.peer,
+		format(m.median(c.peer), m.Unit), digits(c.ratio), c.rounds, c.verdict())
 }
 
-// median returns the median of a subject's values, with its unit.
-func (m *measure) median(subject string) string {
-	return format(summarize(m.values[subject]).median, m.Unit)
-}
+// median returns the median of a subject's values.
+func (m *measure) median(subject string) float64 { return summarize(m.values[subject]).median }

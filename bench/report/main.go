@@ -54,7 +54,6 @@ type entry struct {
 
 	Unit   string `json:"unit"`   // measure: the unit, see format
 	Better string `json:"better"` // measure: less or more
-	Column string `json:"column"` // measure: its column in the table of waits, or "" for a comparison
 
 	Subject string  `json:"subject"` // sample: the measured program
 	Value   float64 `json:"value,string"`
@@ -102,11 +101,7 @@ func read(r io.Reader) ([]*section, error) {
 		}
 	}
 	for _, m := range measures {
-		if m.Column != "" {
-			m.section.Waits = append(m.section.Waits, wait{m.Text, m.Column, m.cell()})
-		} else {
-			m.section.Rows = append(m.section.Rows, m.rows()...)
-		}
+		m.section.Rows = append(m.section.Rows, m.rows()...)
 	}
 	return sections, lines.Err()
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -28,8 +29,7 @@ func tableRows(t *testing.T, text string) []string {
 func TestThePublishedPageIsShortAndEveryRowHasEnoughRounds(t *testing.T) {
 	text := readDocument(t, "docs/benchmarks.md")
 	require.LessOrEqual(t, len(strings.Fields(text)), 1500)
-	comparisons, _, _ := strings.Cut(text, waitsHeading) // the waits have no verdict, and no column for rounds
-	for _, row := range tableRows(t, comparisons) {
+	for _, row := range tableRows(t, text) {
 		if strings.Contains(row, notMeasured) {
 			continue
 		}
@@ -37,6 +37,27 @@ func TestThePublishedPageIsShortAndEveryRowHasEnoughRounds(t *testing.T) {
 		rounds, err := strconv.Atoi(cells[len(cells)-2])
 		require.NoError(t, err, row)
 		require.GreaterOrEqual(t, rounds, minRounds, row)
+	}
+}
+
+// figure returns the number at the end of a cell, with a time in seconds.
+func figure(t *testing.T, cell string) float64 {
+	found := regexp.MustCompile(`([0-9][0-9.,]*) ?([^ 0-9]*)$`).FindStringSubmatch(cell)
+	require.NotNil(t, found, cell)
+	value, err := strconv.ParseFloat(strings.ReplaceAll(found[1], ",", ""), 64)
+	require.NoError(t, err)
+
+	return value * cmp.Or(map[string]float64{"ms": 1e-3, "µs": 1e-6}[found[2]], 1)
+}
+
+func TestEachPublishedRatioMatchesItsFigures(t *testing.T) {
+	for _, row := range tableRows(t, readDocument(t, "docs/benchmarks.md")) {
+		if strings.Contains(row, notMeasured) {
+			continue
+		}
+		cells := strings.Split(row, " | ")
+		const rounding = 0.015 // of three numbers with three digits
+		require.InEpsilon(t, figure(t, cells[1])/figure(t, cells[2]), figure(t, cells[3]), rounding, row)
 	}
 }
 

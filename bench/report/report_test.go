@@ -30,7 +30,7 @@ func report(t *testing.T, better string, our, their []float64) string {
 
 func TestTheDocumentHasRowsExplanationsAndFacts(t *testing.T) {
 	text := report(t, "more", []float64{2000, 6000, 2500, 2250, 2750}, []float64{1000, 2000, 1000, 1000, 1000})
-	require.Contains(t, text, "| --- |\n| requests | 2,500/s | vegeta: 1,000/s | **2.5** (2.25 to 2.75) | 5 | ddsctl |\n")
+	require.Contains(t, text, "| --- |\n| requests | 2,500/s | vegeta: 1,000/s | **2.5** | 5 | ddsctl |\n")
 	require.Contains(t, text, "\n**Traffic.** Words.\n")
 	require.Contains(t, text, "\n- processors: 2\n- other programs: vegeta v12\n")
 }
@@ -46,11 +46,21 @@ func TestAVerdictNeedsFiveRoundsThatAgree(t *testing.T) {
 		{"less", []float64{5, 5, 5, 5, 11}, "ddsctl"},
 		{"more", []float64{5, 5, 5, 5, 11}, "vegeta"},
 		{"less", []float64{20, 20, 20, 20, 20}, "vegeta"},
-		{"less", []float64{5, 5, 5, 11, 11}, "even"},
+		{"less", []float64{5, 5, 5, 11, 11}, unclear},
 	} {
 		text := report(t, c.better, c.our, tens[:len(c.our)])
 		require.Contains(t, text, fmt.Sprintf(" | %d | %s |\n", len(c.our), c.want), "%v", c)
 	}
+}
+
+func TestTheRatioIsThatOfTheFiguresInItsRow(t *testing.T) {
+	// ddsctl is a little lower in three rounds of five, but its median is higher.
+	text := report(t, "less", []float64{78, 84, 111, 120, 130}, []float64{80, 86, 82, 125, 86})
+	require.Contains(t, text, "| requests | 111/s | vegeta: 86/s | **1.29** | 5 | no clear winner |\n")
+
+	// It is lower in four rounds of five.
+	text = report(t, "less", []float64{10, 20, 90, 50, 60}, []float64{11, 21, 30, 51, 61})
+	require.Contains(t, text, "| requests | 50/s | vegeta: 30/s | **1.67** | 5 | no clear winner |\n")
 }
 
 func TestResultsOfAnUnfairComparisonAreRefused(t *testing.T) {

@@ -12,7 +12,6 @@ import (
 type section struct {
 	Script       string   `json:"script"`
 	Rows         []string `json:"rows"`
-	Waits        []wait   `json:"waits,omitempty"`
 	Explanations []note   `json:"explanations"`
 	Facts        []note   `json:"facts"` // of the run that has measured it
 	Programs     []string `json:"programs"`

@@ -33,7 +33,8 @@ const (
 type comparison struct {
 	measure *measure
 	peer    string
-	ratio   summary // our value divided by the peer's, round by round
+	ratio   float64 // our median divided by the peer's
+	byRound summary // our value divided by the peer's, round by round
 	rounds  int
 }
 
@@ -71,25 +72,30 @@ func (m *measure) compare(peer string) (comparison, error) {
 		}
 		ratios[i] = a[i] / b[i]
 	}
-	ratio := summarize(ratios)
-	if ratio.median > maxRatio || ratio.median < 1.0/maxRatio {
-		return comparison{}, fmt.Errorf("the ratio %s is implausible; check that both programs do the same work", digits(ratio.median))
+	ratio := m.median(ours) / m.median(peer)
+	if ratio > maxRatio || ratio < 1.0/maxRatio {
+		err := fmt.Errorf("the ratio %s is implausible; check that both programs do the same work", digits(ratio))
+		return comparison{}, err
 	}
-	return comparison{m, peer, ratio, len(ratios)}, nil
+	return comparison{m, peer, ratio, summarize(ratios), len(ratios)}, nil
 }
 
-// verdict returns the better program, or "even" if the middle half of the ratios lies on both sides of 1.
+// unclear is the verdict if the rounds disagree with each other, or with the ratio of the medians.
+const unclear = "no clear winner"
+
+// verdict returns the better program, if the ratio and the middle half of the rounds' ratios are on one side of 1.
 func (c comparison) verdict() string {
 	less := c.measure.Better == "less"
+	lower, higher := max(c.ratio, c.byRound.high) < 1, min(c.ratio, c.byRound.low) > 1
 	switch {
 	case c.rounds < minRounds:
 		return "too few rounds"
-	case c.ratio.high < 1 && less, c.ratio.low > 1 && !less:
+	case lower && less, higher && !less:
 		return ours
-	case c.ratio.low > 1 && less, c.ratio.high < 1 && !less:
+	case higher && less, lower && !less:
 		return c.peer
 	}
-	return "even"
+	return unclear
 }
 
 // format returns a value with its unit. For seconds, it chooses a suitable multiple.
