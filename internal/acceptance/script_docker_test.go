@@ -29,6 +29,11 @@ func TestDockerScripts(t *testing.T) {
 	client := dockerEngine(t)
 	binary, err := built()
 	require.NoError(t, err)
+	// Each script has its own locks. They would all import the image, and a running lab's image would then be outdated.
+	images := supply.New(client, supply.Options{Address: client.Address(), NodeBinary: binary})
+	_, err = images.Ensure(t.Context(), []supply.Request{{Ref: "ddsctl/node"}}, nil)
+	require.NoError(t, err)
+
 	compose := composetest.Command(t.Context())
 	for _, folder := range suites(t, true) {
 		t.Run(filepath.Base(folder), func(t *testing.T) {

@@ -80,6 +80,8 @@ func showStep(p *output.Progress, s lifecycle.Progress) {
 		p.Update("lock", s.Object, output.Working, s.Text)
 		p.Say(s.Text)
 		return
+	case plan.RecordOptions: // no part of the lab
+		return
 	case plan.CreateNetwork, plan.RemoveNetwork:
 		label = "network " + s.Object
 	case plan.CreateVolume, plan.RemoveVolume:

@@ -85,7 +85,7 @@ func (c *change) startWire(ctx context.Context) {
 
 // clearTheWay reads the faults. If they end or are carried over, it heals those that could keep a node from starting.
 func (c *change) clearTheWay(ctx context.Context) error {
-	handle, err := c.ws.OpenLive(ctx, c.lab)
+	handle, err := c.ws.OpenFaults(ctx, c.lab)
 	if err != nil {
 		return err
 	}
@@ -141,7 +141,7 @@ func (c *change) finish(ctx context.Context, failure error) {
 }
 
 func (c *change) settleFaults(ctx context.Context, failure error) error {
-	handle, err := c.ws.OpenLive(ctx, c.lab) // this ends the faults of revived nodes
+	handle, err := c.ws.OpenFaults(ctx, c.lab) // this ends the faults of revived nodes
 	if err != nil {
 		return err
 	}

@@ -53,7 +53,7 @@ func (ws *Workspace) healAttached(ctx context.Context, lab Lab) error {
 	default:
 		return nil // without a wire there are no faults
 	}
-	handle, err := ws.OpenLive(ctx, lab)
+	handle, err := ws.OpenFaults(ctx, lab)
 	if err != nil {
 		return err
 	}

@@ -14,30 +14,45 @@ import (
 // OpenLive returns a handle on a running lab. It reads the lab's definition with the options that the lab was started
 // with.
 func (ws *Workspace) OpenLive(ctx context.Context, lab Lab) (*live.Lab, error) {
+	return ws.open(ctx, lab, live.Options{Definition: ws.definitionOf(lab)})
+}
+
+// OpenFaults returns a brief handle on a running lab, only to inject, list or heal faults. It has no definition.
+func (ws *Workspace) OpenFaults(ctx context.Context, lab Lab) (*live.Lab, error) {
+	unread := func(context.Context, string, engine.State) (*labs.Lab, error) { return nil, nil }
+	return ws.open(ctx, lab, live.Options{Brief: true, Definition: unread})
+}
+
+func (ws *Workspace) open(ctx context.Context, lab Lab, options live.Options) (*live.Lab, error) {
 	client, err := ws.Engine(ctx)
 	if err != nil {
 		return nil, err
 	}
 	defer ws.Waiting("the helper containers of " + lab.Name)()
-	return live.Open(ctx, client, lab.Name, live.Options{
-		Address: client.Address(),
-		Keep:    func(_ context.Context, project string, _ time.Time) error { return ws.leaveKeeper(project) },
-		Follow:  func(_ context.Context, project string) error { return ws.leaveKeeper(project) },
-		Definition: func(ctx context.Context, _ string, state engine.State) (*labs.Lab, error) {
-			lab := lab
-			lab.State = state
-			opened, ok := ws.Definition(ctx, lab)
-			if !ok {
-				return nil, fmt.Errorf("cannot read the files of %s any more: they were moved or changed since it started", lab.Name)
-			}
-			return opened, nil
-		},
-	})
+
+	options.Address = client.Address()
+	options.Keep = func(_ context.Context, project string, _ time.Time) error { return ws.leaveKeeper(project) }
+	options.Follow = func(_ context.Context, project string) error { return ws.leaveKeeper(project) }
+	return live.Open(ctx, client, lab.Name, options)
+}
+
+// definitionOf returns a function for live.Options.Definition.
+func (ws *Workspace) definitionOf(lab Lab) func(context.Context, string, engine.State) (*labs.Lab, error) {
+	return func(ctx context.Context, _ string, state engine.State) (*labs.Lab, error) {
+		lab := lab
+		lab.State = state
+		opened, ok := ws.Definition(ctx, lab)
+		if !ok {
+			return nil, fmt.Errorf("cannot read the files of %s any more: they were moved or changed since it started",
+				lab.Name)
+		}
+		return opened, nil
+	}
 }
 
 // HealAll heals every fault of a running lab.
 func (ws *Workspace) HealAll(ctx context.Context, l Lab) error {
-	opened, err := ws.OpenLive(ctx, l)
+	opened, err := ws.OpenFaults(ctx, l)
 	if err != nil {
 		return err
 	}
@@ -51,7 +66,8 @@ func (ws *Workspace) HealOverdue(ctx context.Context, lab Lab) (Lab, *labs.Lab, 
 	if !ws.mayHaveFaults(ctx, lab) {
 		return lab, nil, nil
 	}
-	handle, err := ws.OpenLive(ctx, lab) // opening the lab heals them
+	// Opening the lab heals them.
+	handle, err := ws.open(ctx, lab, live.Options{Brief: true, Definition: ws.definitionOf(lab)})
 	if err != nil {
 		return lab, nil, err
 	}

@@ -2,7 +2,7 @@
 //
 // The stream is the standard input and output of a `docker exec` that runs `ddsctl node dial` in the helper. That
 // process connects it to the helper's unix socket, so a lab never publishes a control port. A helper can serve many
-// clients at once.
+// clients at once. A short command saves that process, and shares the wire's own standard streams: see DialShared.
 //
 // The helper's side:
 //

@@ -40,8 +40,8 @@ const (
 	LabelSource = "ddsctl.source"
 	// LabelOptions contains the options with which the lab was started when the object was created.
 	LabelOptions = "ddsctl.options"
-	// LabelAsked is set on one of ddsctl's helpers. It is a hash of the lab, its source and its options. If only these
-	// change, only that helper is recreated, so there is always one container whose other labels are current.
+	// LabelAsked is set on one of ddsctl's helpers. It is a hash of the lab and its source. If only these change, only
+	// that helper is recreated, so there is always one container whose labels are current. For options, see RevisionOf.
 	LabelAsked = "ddsctl.asked"
 	// LabelRestart is set on a container that ddsctl restarts in place of the engine. It has the restart policy.
 	LabelRestart = "ddsctl.restart"
@@ -53,6 +53,8 @@ const (
 	LabelAttachedNetwork = "ddsctl.attached.network"
 	// LabelHelper marks ddsctl's own containers in a lab, such as HelperWire and HelperClient.
 	LabelHelper = "ddsctl.helper"
+	// LabelSharedStreams is set by an engine on a wire whose standard input and output several clients can use.
+	LabelSharedStreams = "ddsctl.shared-streams"
 	// LabelMachine is the machine of a cluster on which a wire must run.
 	LabelMachine = "ddsctl.machine"
 )

@@ -58,6 +58,28 @@ func DialIn(ctx context.Context, e Engine, state engine.State, project, kind str
 	return dial(ctx, e, container, project)
 }
 
+// Streams is implemented by engines that set engine.LabelSharedStreams.
+type Streams interface {
+	// OpenStreams connects to the standard input and output of a container.
+	OpenStreams(ctx context.Context, id string) (io.ReadWriteCloser, error)
+}
+
+// DialBriefly is like DialIn, for a few quick calls: see control.DialShared. It starts no process in a helper that
+// shares its standard streams.
+func DialBriefly(ctx context.Context, e Engine, state engine.State, project, kind string) (*control.Client, error) {
+	container, err := Find(state, kind)
+	streams, ok := e.(Streams)
+	if err != nil || !ok || container.Labels[engine.LabelSharedStreams] == "" {
+		return DialIn(ctx, e, state, project, kind)
+	}
+
+	stream, err := streams.OpenStreams(ctx, container.ID)
+	if err != nil {
+		return nil, fmt.Errorf("connect to the %s helper of %s: %w", kind, project, err)
+	}
+	return control.DialShared(ctx, stream), nil
+}
+
 // dialWires connects to the wires on all machines of a cluster. It fails if one is not running, because a fault would
 // then miss some links.
 func dialWires(ctx context.Context, e Engine, state engine.State, project string) (*control.Client, error) {
@@ -113,7 +135,7 @@ func Configure(ctx context.Context, e Engine, project string) error {
 	if err != nil {
 		return err
 	}
-	client, err := DialIn(ctx, e, state, project, engine.HelperWire)
+	client, err := DialBriefly(ctx, e, state, project, engine.HelperWire)
 	if err != nil {
 		return err
 	}

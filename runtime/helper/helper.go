@@ -121,20 +121,28 @@ func Add(spec plan.Spec, options Options) (plan.Spec, error) {
 			return spec, err
 		}
 	}
-	sign(spec)
+	sign(spec, options)
 	return spec, nil
 }
 
-// sign makes sure that one helper is recreated if only the source or the options of the lab changed and no service has
-// a reason to be recreated, for example when a copy of the lab replaces it. This helper is the wire, if there is one,
-// because it loses nothing: the faults are in its journal. It also stores the variables of the lab's start.
-func sign(spec plan.Spec) {
+// sign makes sure that one helper is recreated if only the source of the lab changed and no service has a reason to be
+// recreated, for example when a copy of the lab replaces it. This helper is the wire, if there is one, because it loses
+// nothing: the faults are in its journal. It also stores the variables of the lab's start.
+//
+// New options go into a revision (engine.State.RevisionOf). They recreate the helper only in a cluster, where a volume
+// takes storage, and in an attached project, which has no designs to switch between.
+func sign(spec plan.Spec, options Options) {
+	signed := spec.Lab + "\n" + spec.Source
+	if spec.Pods || options.Attached {
+		signed += "\n" + spec.Options
+	}
+
 	for _, name := range []string{WireService, ClientService} {
 		service, ok := spec.Project.Services[name]
 		if !ok {
 			continue
 		}
-		sum := sha256.Sum256([]byte(spec.Lab + "\n" + spec.Source + "\n" + spec.Options))
+		sum := sha256.Sum256([]byte(signed))
 		service.Labels = maps.Clone(service.Labels)
 		service.Labels[engine.LabelAsked] = hex.EncodeToString(sum[:8])
 		spec.Project.Services[name] = service

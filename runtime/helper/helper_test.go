@@ -69,9 +69,9 @@ func TestOneHelperAloneIsMadeAnewForALabFromElsewhere(t *testing.T) {
 		options helper.Options
 		signed  string
 	}{{helper.Options{}, helper.WireService}, {helper.Options{NoWire: true}, helper.ClientService}, {helper.Options{NoClient: true}, helper.WireService}} {
-		hashes := func(source, options string) map[string]string {
+		hashes := func(source, options string, pods bool) map[string]string {
 			spec := load(t, sharded)
-			spec.Source, spec.Options = source, options
+			spec.Source, spec.Options, spec.Pods = source, options, pods
 			with, err := helper.Add(spec, c.options)
 			require.NoError(t, err)
 			byService := map[string]string{}
@@ -80,13 +80,15 @@ func TestOneHelperAloneIsMadeAnewForALabFromElsewhere(t *testing.T) {
 			}
 			return byService
 		}
-		before := hashes("catalogue", "")
-		require.Equal(t, before, hashes("catalogue", ""))
-		for _, after := range []map[string]string{hashes("/home/me/mine", ""), hashes("catalogue", `{"variant":"eject"}`)} {
+		differInOneHelper := func(before, after map[string]string) {
 			require.NotEqual(t, before[c.signed], after[c.signed])
 			after[c.signed] = before[c.signed]
 			require.Equal(t, before, after)
 		}
+		const eject = `{"variant":"eject"}`
+		differInOneHelper(hashes("catalogue", "", false), hashes("/home/me/mine", "", false))
+		differInOneHelper(hashes("catalogue", "", true), hashes("catalogue", eject, true))
+		require.Equal(t, hashes("catalogue", "", false), hashes("catalogue", eject, false), "a revision stores them")
 	}
 }
 
@@ -248,6 +250,16 @@ func TestTopologyNamesWhatPeopleName(t *testing.T) {
 	require.Len(t, topology.Networks, 2)
 }
 
+func TestOnlyATopologyAfterASwitchHasARevision(t *testing.T) {
+	state := running()
+	encoded, err := json.Marshal(helper.Topology("lab", state))
+	require.NoError(t, err)
+	require.NotContains(t, string(encoded), "revision", "an earlier wire refuses fields that it does not know")
+
+	state.Volumes = []engine.Volume{{Labels: map[string]string{engine.LabelRevision: "2"}}, {}}
+	require.Equal(t, 2, helper.Topology("lab", state).Revision)
+}
+
 func TestAStoppedNodesLastAddressIsNotItsOwnAnyMore(t *testing.T) {
 	state := running()
 	state.Containers[0].Phase = engine.PhaseExited
@@ -283,6 +295,34 @@ func TestConfigureTellsTheWireWhoIsWho(t *testing.T) {
 	})}}
 	require.NoError(t, helper.Configure(t.Context(), e, "lab"))
 	require.Equal(t, helper.Topology("lab", e.state), told)
+}
+
+// sharing is an engine that also offers the standard streams of its containers.
+type sharing struct {
+	inside
+	attached *int
+}
+
+func (e sharing) OpenStreams(ctx context.Context, _ string) (io.ReadWriteCloser, error) {
+	*e.attached++
+	here, there := net.Pipe()
+	go func() { _ = control.ServeShared(ctx, there, e.handlers) }()
+	return here, nil
+}
+
+func TestOnlyAWireThatSharesItsStreamsIsAttachedTo(t *testing.T) {
+	for label, attachments := range map[string]int{"true": 1, "": 0} {
+		state := engine.State{Containers: []engine.Container{{ID: "w", Phase: engine.PhaseRunning,
+			Labels: map[string]string{engine.LabelHelper: engine.HelperWire, engine.LabelSharedStreams: label}}}}
+		told := make(chan wire.Topology, 1)
+		configure := func(_ context.Context, t wire.Topology) (struct{}, error) { told <- t; return struct{}{}, nil }
+		handlers := control.Handlers{wire.MethodConfigure: control.Func(configure)}
+		e := sharing{inside{state: state, handlers: handlers}, new(0)}
+
+		require.NoError(t, helper.Configure(t.Context(), e, "lab"))
+		require.Equal(t, "lab", (<-told).Project)
+		require.Equal(t, attachments, *e.attached)
+	}
 }
 
 func TestAHelperThatIsNotThereIsSaidToBeAbsent(t *testing.T) {

@@ -31,6 +31,9 @@ func Topology(project string, state engine.State) wire.Topology {
 			t.Networks = append(t.Networks, wire.Network{Name: n.Name, Bridge: n.Bridge, Subnets: n.Subnets, Gateways: n.Gateways})
 		}
 	}
+	for _, v := range state.Volumes {
+		t.Revision = max(t.Revision, v.Revision())
+	}
 	containers := Nodes(state)
 	names := engine.NodeNames(containers)
 	taken := map[netip.Addr]bool{}

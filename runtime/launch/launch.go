@@ -128,16 +128,11 @@ func (l *Launcher) Up(ctx context.Context, spec plan.Spec, options UpOptions, sh
 		defer release()
 	}
 	show = show.serial()
-	early := &earlyWire{engine: l.engine, project: spec.Project.Name}
-	defer early.close()
-	if l.cluster == nil { // a cluster has several wires
-		show.Step = early.observe(ctx, show.Step)
-	}
 	result, err := l.carryOut(ctx, spec, options, show)
 	if lost := (lostImage{}); errors.As(err, &lost) {
 		result, err = l.carryOut(ctx, spec, options, show)
 	}
-	if err != nil || options.DryRun || early.configure(ctx) {
+	if err != nil || options.DryRun {
 		return result, err
 	}
 	return l.configure(ctx, spec.Project.Name, result)
@@ -170,6 +165,11 @@ func (l *Launcher) Restart(ctx context.Context, project string, options lifecycl
 		return result, err
 	}
 	return l.configure(ctx, project, result)
+}
+
+// HoldSteady is lifecycle.Lifecycle.HoldSteady.
+func (l *Launcher) HoldSteady(ctx context.Context, project string, show func(lifecycle.Progress)) (func(), error) {
+	return l.life.HoldSteady(ctx, project, show)
 }
 
 // lostImage reports whether the error is about an image that was removed after it had been provided, from another

@@ -9,7 +9,6 @@ import (
 
 	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/engine"
-	"github.com/ddsctl/ddsctl/runtime/helper"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/userdata"
 )
@@ -39,7 +38,7 @@ func (p Place) abandoned(s engine.State, interrupted bool) string {
 			*running++
 		}
 	}
-	ownVolume := func(v engine.Volume) bool { return v.Key == helper.JournalVolume }
+	isData := func(v engine.Volume) bool { return !userdata.IsInternal(v) }
 	switch {
 	case runningNodes > 0:
 		return ""
@@ -55,7 +54,7 @@ func (p Place) abandoned(s engine.State, interrupted bool) string {
 		return "the lab has no containers any more"
 	case len(removable(s).Volumes) > 0 && interrupted:
 		return "removing the lab was interrupted"
-	case len(s.Volumes) > 0 && !slices.ContainsFunc(s.Volumes, func(v engine.Volume) bool { return !ownVolume(v) }):
+	case len(s.Volumes) > 0 && !slices.ContainsFunc(s.Volumes, isData):
 		return "the lab whose faults it records is gone"
 	}
 	return ""

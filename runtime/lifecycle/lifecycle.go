@@ -321,9 +321,17 @@ func (l *Lifecycle) ownState(ctx context.Context, project string) (engine.State,
 }
 
 func (l *Lifecycle) lock(ctx context.Context, project string, report *reporter) (*lock.Lock, error) {
-	return lock.Acquire(ctx, l.options.LockDir, l.key(project), func(h lock.Holder) {
-		report.waiting(project, fmt.Sprintf("process %d is working on %s; waiting for it to finish", h.PID, project))
-	})
+	return lock.Acquire(ctx, l.options.LockDir, l.key(project), report.waiting(project))
+}
+
+// HoldSteady waits until no process is changing a project, and makes later changes wait until release is called.
+// Several processes can hold a project at once.
+func (l *Lifecycle) HoldSteady(ctx context.Context, project string, show func(Progress)) (release func(), err error) {
+	held, err := lock.Share(ctx, l.options.LockDir, l.key(project), newReporter(show, l.options).waiting(project))
+	if err != nil {
+		return nil, err
+	}
+	return func() { _ = held.Release() }, nil // at the latest, it is released when the process ends
 }
 
 // key returns the name of a project's lock.

@@ -2,12 +2,14 @@ package lifecycle
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/ddsctl/ddsctl/lib/plural"
 	"github.com/ddsctl/ddsctl/runtime/engine"
+	"github.com/ddsctl/ddsctl/runtime/lock"
 	"github.com/ddsctl/ddsctl/runtime/plan"
 	"github.com/ddsctl/ddsctl/runtime/ready"
 )
@@ -63,10 +65,19 @@ func newReporter(progress func(Progress), options Options) *reporter {
 	return &reporter{progress: progress, clock: options.Clock}
 }
 
-func (r *reporter) waiting(project, text string) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.progress(Progress{Time: r.clock.Now(), Step: -1, Object: project, State: StepWaiting, Text: text})
+// waiting returns a function that reports who holds the lock of a project.
+func (r *reporter) waiting(project string) func(lock.Holder) {
+	return func(h lock.Holder) {
+		who := fmt.Sprintf("process %d", h.PID)
+		if h.PID == 0 {
+			who = "another process"
+		}
+		text := fmt.Sprintf("%s is working on %s; waiting for it to finish", who, project)
+
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.progress(Progress{Time: r.clock.Now(), Step: noStep, Object: project, State: StepWaiting, Text: text})
+	}
 }
 
 func (r *reporter) step(step plan.Step, state StepState, elapsed time.Duration, err error) {
@@ -130,7 +141,7 @@ func object(step plan.Step) string {
 	switch step.Kind {
 	case plan.CreateNetwork, plan.RemoveNetwork:
 		return engine.KindNetwork + " " + step.Object
-	case plan.CreateVolume, plan.RemoveVolume:
+	case plan.CreateVolume, plan.RemoveVolume, plan.RecordOptions:
 		return engine.KindVolume + " " + step.Object
 	}
 	return engine.KindContainer + " " + step.Object
@@ -194,10 +205,14 @@ func (r Result) Summary() string {
 			parts = append(parts, string(change)+" "+enumerate(things))
 		}
 	}
-	if len(parts) == 0 {
-		return "nothing to change"
+
+	switch {
+	case len(parts) > 0:
+		return strings.Join(parts, "; ")
+	case slices.ContainsFunc(r.Plan.Steps, func(s plan.Step) bool { return s.Kind == plan.RecordOptions }):
+		return "changed only its options"
 	}
-	return strings.Join(parts, "; ")
+	return "nothing to change"
 }
 
 func enumerate(things []string) string {

@@ -32,6 +32,8 @@ func (r *run) do(ctx context.Context, step plan.Step) error {
 		return r.fillVolume(ctx, volume)
 	case plan.RemoveVolume:
 		return gone(r.l.engine.RemoveVolume(ctx, step.ID))
+	case plan.RecordOptions:
+		return r.recordOptions(ctx, step)
 	case plan.CreateContainer:
 		return ofService(step, r.createContainer(ctx, step))
 	case plan.RemoveContainer:
@@ -46,6 +48,22 @@ func (r *run) do(ctx context.Context, step plan.Step) error {
 		return r.wait(ctx, step)
 	}
 	return fmt.Errorf("unknown step %q", step.Kind)
+}
+
+// recordOptions creates the new revision before it removes the others, so that the lab always has one.
+func (r *run) recordOptions(ctx context.Context, step plan.Step) error {
+	spec := *step.Volume
+	spec.Labels = r.mark(spec.Labels)
+	if _, err := r.l.engine.CreateVolume(ctx, spec); err != nil {
+		return err
+	}
+
+	for _, name := range step.Replaces {
+		if err := gone(r.l.engine.RemoveVolume(ctx, name)); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // mark returns a copy of labels with those that every new object gets.

@@ -65,8 +65,8 @@ func Try(dir, key string) (*Lock, error) {
 
 // Share takes the lock named key below dir in shared mode: any number of processes can share it, and none can hold it
 // exclusively. It waits until no process holds the lock exclusively or ctx is done. The names of sharing processes are
-// not recorded.
-func Share(ctx context.Context, dir, key string) (*Lock, error) {
+// not recorded. onWait is called as in Acquire.
+func Share(ctx context.Context, dir, key string, onWait func(Holder)) (*Lock, error) {
 	path, err := place(dir, key)
 	if err != nil {
 		return nil, err
@@ -84,6 +84,10 @@ func Share(ctx context.Context, dir, key string) (*Lock, error) {
 			if err := file.Close(); err != nil {
 				return nil, fmt.Errorf("share lock %s: %w", path, err)
 			}
+		}
+		if !locked && onWait != nil {
+			onWait(readHolder(path))
+			onWait = nil
 		}
 		if err := stoppable.Sleep(ctx, retry); err != nil {
 			return nil, fmt.Errorf("waiting for process %d: %w", readHolder(path).PID, err)
@@ -190,8 +194,8 @@ func (l *Lock) Release() error {
 	}
 	if l.file.RLocked() {
 		// Only the last process that shares a lock may remove its file. It is the one that can take the lock
-		// exclusively.
-		if last, err := l.file.TryLock(); !last || err != nil {
+		// exclusively. The file of a killed holder stays, because the next holder has to learn of it.
+		if last, err := l.file.TryLock(); !last || err != nil || readHolder(l.file.Path()).PID != 0 {
 			if err := l.file.Close(); err != nil {
 				return fmt.Errorf("release %s: %w", l.file.Path(), err)
 			}

@@ -144,9 +144,9 @@ func TestALockGoesWhenItsHolderIsKilled(t *testing.T) {
 
 func TestSharersKeepOutWhoWantsTheLockAlone(t *testing.T) {
 	dir := t.TempDir()
-	first, err := Share(t.Context(), dir, "k")
+	first, err := Share(t.Context(), dir, "k", nil)
 	require.NoError(t, err)
-	second, err := Share(t.Context(), dir, "k")
+	second, err := Share(t.Context(), dir, "k", nil)
 	require.NoError(t, err)
 	require.NoError(t, first.Release())
 	alone, err := Try(dir, "k")
@@ -163,7 +163,7 @@ func TestSharersKeepOutWhoWantsTheLockAlone(t *testing.T) {
 	require.False(t, alone.Inherited())
 	ctx, cancel := context.WithTimeout(t.Context(), 2*retry)
 	defer cancel()
-	_, err = Share(ctx, dir, "k")
+	_, err = Share(ctx, dir, "k", nil)
 	require.ErrorIs(t, err, context.DeadlineExceeded)
 	require.ErrorContains(t, err, fmt.Sprint(os.Getpid()))
 	require.NoError(t, alone.Release())
@@ -178,10 +178,10 @@ func TestNobodyIsInsideWithWhoHasASharedLockAlone(t *testing.T) {
 			for range 20 {
 				take, mine, other := Share, &sharers, &alone
 				if i%4 == 0 {
-					take = func(ctx context.Context, dir, key string) (*Lock, error) { return Acquire(ctx, dir, key, nil) }
+					take = Acquire
 					mine, other = &alone, &sharers
 				}
-				l, err := take(t.Context(), dir, "k")
+				l, err := take(t.Context(), dir, "k", nil)
 				if err != nil {
 					t.Error(err)
 					return
@@ -204,7 +204,7 @@ func TestWhatIsLeftOfLocksIsFoundAndRemovedUnlessSomebodyHoldsThem(t *testing.T)
 	soon := time.Now().Add(time.Hour)
 	held, err := Acquire(t.Context(), dir, "held", nil)
 	require.NoError(t, err)
-	shared, err := Share(t.Context(), dir, "shared")
+	shared, err := Share(t.Context(), dir, "shared", nil)
 	require.NoError(t, err)
 	abandoned, err := Acquire(t.Context(), dir, "abandoned", nil)
 	require.NoError(t, err)

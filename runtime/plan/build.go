@@ -36,6 +36,7 @@ func (m *maker) build() (Plan, error) {
 			b.containerSteps(a)
 		}
 	}
+	b.recordOptions()
 	b.followProviders()
 	b.completePods()
 	m.plan.settleDeletes(m.actual)

@@ -25,6 +25,7 @@ const (
 	RemoveNetwork   Kind = "remove network"
 	CreateVolume    Kind = "create volume"
 	RemoveVolume    Kind = "remove volume"
+	RecordOptions   Kind = "record options in volume" // see engine.State.RevisionOf
 	CreateContainer Kind = "create container"
 	StartContainer  Kind = "start container"
 	StopContainer   Kind = "stop container"
@@ -52,9 +53,11 @@ type Step struct {
 	// Keeps contains the anonymous volumes that must outlive the step's container. If there are none, a RemoveContainer
 	// step also deletes the volumes in Deletes.
 	Keeps, Deletes []string
+	// Replaces contains the earlier revisions, which a RecordOptions step removes.
+	Replaces []string
 
 	Network   *engine.NetworkSpec   // CreateNetwork
-	Volume    *engine.VolumeSpec    // CreateVolume
+	Volume    *engine.VolumeSpec    // CreateVolume, RecordOptions
 	Container *engine.ContainerSpec // CreateContainer, StartContainer, WaitReady
 	Joins     []Join                // CreateContainer, WaitReady: the containers whose namespaces it shares
 	Probes    []ready.Probe         // WaitReady

@@ -104,14 +104,14 @@ func doomedVolumes(actual engine.State, deletion Deletion, kept []userdata.Volum
 	volumes := slices.DeleteFunc(slices.Clone(actual.Volumes), func(v engine.Volume) bool {
 		isThis := func(other userdata.Volume) bool { return other.Name == v.Name }
 		switch {
-		case deletion == DeleteAll:
+		case deletion == DeleteAll, v.Revision() > 0:
 			return false
 		case !ours(v.Labels), slices.ContainsFunc(kept, isThis):
 			return true
 		case v.Key == "":
 			return false
 		}
-		return deletion == DeleteAnonymous || (takenOver && !userdata.IsJournal(v))
+		return deletion == DeleteAnonymous || (takenOver && !userdata.IsInternal(v))
 	})
 
 	if deletion != DeleteAnonymous && len(kept) == 0 {

@@ -23,7 +23,7 @@ const PruneAge = 10 * time.Minute
 // Hold prevents all processes of the user from pruning images, from before images are provided until containers have
 // been created from them. Several processes can hold at the same time.
 func (s *Supply) Hold(ctx context.Context) (release func(), err error) {
-	held, err := lock.Share(ctx, s.options.LockDir, s.pruneKey())
+	held, err := lock.Share(ctx, s.options.LockDir, s.pruneKey(), nil)
 	if err != nil {
 		return nil, fmt.Errorf("images: %w", err)
 	}

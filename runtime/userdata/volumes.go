@@ -90,13 +90,15 @@ func Having(volumes []Volume, uses ...Use) []Volume {
 	return slices.DeleteFunc(slices.Clone(volumes), func(v Volume) bool { return !slices.Contains(uses, v.Use) })
 }
 
-// IsJournal reports whether ddsctl records faults in a volume.
-func IsJournal(v engine.Volume) bool { return strings.HasPrefix(v.Key, journalPrefix) }
+// IsInternal reports whether a volume only has ddsctl's own records: faults or options.
+func IsInternal(v engine.Volume) bool {
+	return strings.HasPrefix(v.Key, journalPrefix) || v.Revision() > 0
+}
 
 // holdsData reports whether ddsctl has created a volume, and a user's data may be in it.
 func holdsData(state engine.State, v engine.Volume) bool {
 	switch {
-	case !ours(v.Labels), IsJournal(v), v.Labels[engine.LabelAttached] != "":
+	case !ours(v.Labels), IsInternal(v), v.Labels[engine.LabelAttached] != "":
 		return false
 	case v.Key != "" && !hasNodes(state):
 		return !isDeclared(v.Labels)

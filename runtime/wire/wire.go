@@ -53,6 +53,8 @@ type Topology struct {
 	Networks []Network           `json:"networks"`
 	// Machines maps the names of nodes to their machines in a cluster.
 	Machines map[string]string `json:"machines,omitempty"`
+	// Revision changes when the lab switches to another design. The wire then forgets the links of the previous one.
+	Revision int `json:"revision,omitempty"`
 }
 
 // Network is one network of the lab.
@@ -194,7 +196,7 @@ type LinkCount struct {
 // Counters are the links that carried traffic, sorted by Link.
 type Counters struct {
 	Time  time.Time   `json:"time"`
-	Since time.Time   `json:"since"` // when the helper started to count; it changes when the helper restarts
+	Since time.Time   `json:"since"` // when the helper started to count; a restart or a new Topology.Revision resets it
 	Links []LinkCount `json:"links"`
 	// Full is true if there were more links than the kernel's set can hold, so that some traffic is not counted.
 	Full bool `json:"full,omitempty"`

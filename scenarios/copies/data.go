@@ -46,7 +46,7 @@ func DataOf(ctx context.Context, e Engine, original *types.Project) (*Data, erro
 
 // originalOf returns the name of the volume whose contents a new volume of the copy gets, or "".
 func (d *Data) originalOf(volume engine.Volume) string {
-	if d == nil || userdata.IsJournal(volume) {
+	if d == nil || userdata.IsInternal(volume) {
 		return ""
 	}
 

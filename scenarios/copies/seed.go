@@ -69,7 +69,7 @@ func Stores(ctx context.Context, e Engine, copied *types.Project) (bool, error) 
 	return stores, nil
 }
 
-func isData(v engine.Volume) bool { return v.Key != "" && !userdata.IsJournal(v) }
+func isData(v engine.Volume) bool { return v.Key != "" && !userdata.IsInternal(v) }
 
 func isWritableBind(m types.ServiceVolumeConfig) bool {
 	return m.Type == types.VolumeTypeBind && !m.ReadOnly

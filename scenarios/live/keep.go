@@ -26,7 +26,7 @@ const (
 // Only one process at a time keeps a lab. Keep returns immediately if another one does.
 func (l *Lab) Keep(ctx context.Context) error {
 	for {
-		held, err := lock.Try(l.options.LockDir, l.options.Address+" "+l.Project+" keeper")
+		held, err := lock.Try(l.options.LockDir, l.keeperKey())
 		if err != nil || held == nil {
 			return err
 		}
@@ -39,6 +39,16 @@ func (l *Lab) Keep(ctx context.Context) error {
 			return err
 		}
 	}
+}
+
+func (l *Lab) keeperKey() string { return l.options.Address + " " + l.Project + " keeper" }
+
+// unlessKept starts a keeper for a fault that is in the journal. If the lab has a keeper, that one will find the fault.
+func (l *Lab) unlessKept(start func() error) error {
+	if kept, _, _ := lock.Look(l.options.LockDir, l.keeperKey()); kept {
+		return nil
+	}
+	return start()
 }
 
 func (l *Lab) keep(ctx context.Context) error {

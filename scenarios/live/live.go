@@ -60,6 +60,8 @@ type Options struct {
 	// Follow starts a process that calls Lab.Keep after a fault was injected, so that the fault follows its nodes when
 	// their addresses change, and ends if they are revived. If it is nil, the next command for the lab does that.
 	Follow func(ctx context.Context, project string) error
+	// Brief means that the handle only makes a few quick calls, and takes no Snapshots. It then opens faster.
+	Brief bool
 	// Interval is the time between Snapshots. Default: collect.DefaultInterval.
 	Interval time.Duration
 	// Definition reads the lab's definition for a state of the engine. Default: read it from the place in the engine's
@@ -133,10 +135,14 @@ func Open(ctx context.Context, e Engine, project string, options Options) (*Lab,
 	}
 	faultOptions := fault.Options{Project: project, Lock: l.lockFaults, Moved: l.configure}
 	if options.Keep != nil {
-		faultOptions.Keep = func(ctx context.Context, expires time.Time) error { return options.Keep(ctx, project, expires) }
+		faultOptions.Keep = func(ctx context.Context, expires time.Time) error {
+			return l.unlessKept(func() error { return options.Keep(ctx, project, expires) })
+		}
 	}
 	if options.Follow != nil {
-		faultOptions.Follow = func(ctx context.Context) error { return options.Follow(ctx, project) }
+		faultOptions.Follow = func(ctx context.Context) error {
+			return l.unlessKept(func() error { return options.Follow(ctx, project) })
+		}
 	}
 	var wires fault.Wire = journal{l}
 	if linked, ok := e.(fault.Linked); ok && !usesWire(ctx, linked.Links(project), state) {
@@ -254,7 +260,7 @@ func (l *Lab) helper(ctx context.Context, kind string) (*control.Client, error) 
 	if err != nil {
 		return nil, err
 	}
-	client, err := helper.DialIn(l.life, l.engine, state, l.Project, kind)
+	client, err := l.dial(state, kind)
 	if err != nil {
 		return nil, err
 	}
@@ -262,13 +268,20 @@ func (l *Lab) helper(ctx context.Context, kind string) (*control.Client, error) 
 	return client, nil
 }
 
-// connectEarly starts the process that connects to the wire, which gets ready while Open reads the lab's files. After a
-// failure, the first call tries again and reports the error.
+func (l *Lab) dial(state engine.State, kind string) (*control.Client, error) {
+	if l.options.Brief {
+		return helper.DialBriefly(l.life, l.engine, state, l.Project, kind)
+	}
+	return helper.DialIn(l.life, l.engine, state, l.Project, kind)
+}
+
+// connectEarly opens the connection to the wire, which gets ready while Open reads the lab's files. After a failure,
+// the first call tries again and reports the error.
 func (l *Lab) connectEarly(state engine.State) {
 	if _, err := helper.Find(state, engine.HelperWire); err != nil {
 		return
 	}
-	if client, err := helper.DialIn(l.life, l.engine, state, l.Project, engine.HelperWire); err == nil {
+	if client, err := l.dial(state, engine.HelperWire); err == nil {
 		l.helpers[engine.HelperWire] = client
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/ddsctl/ddsctl/runtime/engine/fake"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/helper"
+	"github.com/ddsctl/ddsctl/runtime/lock"
 	"github.com/ddsctl/ddsctl/runtime/wire"
 	"github.com/ddsctl/ddsctl/runtime/wire/journal"
 	"github.com/ddsctl/ddsctl/scenarios/live"
@@ -208,4 +209,26 @@ func TestACommandRunsInANode(t *testing.T) {
 	_, err := lab.Run(t.Context(), "nobody", []string{"true"}, "", nil)
 	require.ErrorIs(t, err, engine.ErrNotFound)
 	require.Contains(t, hint.Of(err), "redis, web, wire")
+}
+
+func TestAFaultStartsAKeeperOnlyIfTheLabHasNone(t *testing.T) {
+	e, locks, started := memory(t, &clock{}), t.TempDir(), 0
+	put(t, e, "one")
+	follow := func(context.Context, string) error { started++; return nil }
+	lab, err := live.Open(t.Context(), e, "one", live.Options{LockDir: locks, Follow: follow})
+	require.NoError(t, err)
+	defer lab.Close()
+	pause := func(node string) {
+		_, err := lab.Inject(t.Context(), fault.Spec{Kind: "pause", Targets: []string{node}})
+		require.NoError(t, err)
+	}
+
+	keeper, err := lock.Try(locks, " one keeper")
+	require.NoError(t, err)
+	pause("web")
+	require.Zero(t, started)
+
+	require.NoError(t, keeper.Abandon()) // as if it was killed
+	pause("redis")
+	require.Equal(t, 1, started)
 }

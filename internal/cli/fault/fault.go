@@ -47,7 +47,7 @@ reached the limit. In JSON, "not yet" is "unknown".`,
 			if err != nil {
 				return err
 			}
-			lab, err := ws.OpenLive(cmd.Context(), picked)
+			lab, err := ws.OpenFaults(cmd.Context(), picked)
 			if err != nil {
 				return err
 			}
@@ -131,7 +131,7 @@ func faultHeal(ctx context.Context, ws *workspace.Workspace, args []string, all 
 	if err := ws.RestoreWire(ctx, meant); err != nil {
 		return err
 	}
-	lab, err := ws.OpenLive(ctx, meant)
+	lab, err := ws.OpenFaults(ctx, meant)
 	if err != nil {
 		return err
 	}
@@ -216,7 +216,7 @@ func completeFaults(ws *workspace.Workspace) cobra.CompletionFunc {
 		if err != nil {
 			return list, cobra.ShellCompDirectiveNoFileComp
 		}
-		lab, err := ws.OpenLive(ctx, picked)
+		lab, err := ws.OpenFaults(ctx, picked)
 		if err != nil {
 			return list, cobra.ShellCompDirectiveNoFileComp
 		}

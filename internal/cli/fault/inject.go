@@ -92,18 +92,20 @@ func faultInject(ctx context.Context, ws *workspace.Workspace, help fault.Help, 
 	if _, err := o.params.specs(spec); err != nil {
 		return exit.AsUsage(err)
 	}
-	picked, words, err := ws.Split(ctx, args, func(running []workspace.Lab, args []string) (workspace.Lab, []string, error) {
+	split := func(running []workspace.Lab, args []string) (workspace.Lab, []string, error) {
 		return pickFault(running, args, len(o.links) > 0 || spec.Random)
-	})
+	}
+	picked, words, release, err := ws.SplitSteady(ctx, args, split)
 	if err != nil {
 		return err
 	}
+	defer release()
 	spec.Targets = append(append([]string(nil), words...), o.links...)
 	specs, err := o.params.specs(spec)
 	if err != nil {
 		return exit.AsUsage(err)
 	}
-	lab, err := ws.OpenLive(ctx, picked)
+	lab, err := ws.OpenFaults(ctx, picked)
 	if err != nil {
 		return err
 	}

@@ -35,7 +35,14 @@ func runWire(ctx context.Context, con *console.Console, o wireOptions) (err erro
 	defer running.Wait()
 	defer cancel()                        // before the wait
 	running.Go(func() { _ = a.Run(ctx) }) // only ends with ctx
-	return control.Serve(ctx, listener, control.Merge(a.Handlers(), watcher.Handlers(watcher.Options{})))
+
+	handlers := control.Merge(a.Handlers(), watcher.Handlers(watcher.Options{}))
+	running.Go(func() {
+		if err := control.ServeShared(ctx, standardStreams(con), handlers); err != nil {
+			log.Error("cannot read standard input", "error", err)
+		}
+	})
+	return control.Serve(ctx, listener, handlers)
 }
 
 func runFence(ctx context.Context, ask wire.FenceAsk) (wire.FenceReply, error) {

@@ -4,7 +4,7 @@
 //	from := origin.Of(state)
 //	lab, err := from.Open(ctx, "sharded-redis", nil)
 //
-// The information is in the containers' labels (ADR 1).
+// The information is in the engine's labels (ADR 1).
 package origin
 
 import (
@@ -159,7 +159,7 @@ type Origin struct {
 
 // Of returns the origin of a running project.
 func Of(state engine.State) Origin {
-	speaker := newest(state)
+	speaker := revised(state, newest(state))
 	o := Origin{Slug: label(state, speaker, engine.LabelLab), Source: label(state, speaker, engine.LabelSource), Options: speaker.Labels[engine.LabelOptions],
 		Attached: state.Attached()}
 	o.Asked = asked(speaker)
@@ -172,7 +172,7 @@ func Of(state engine.State) Origin {
 }
 
 // newest returns the newest container, or nothing if there is none. Containers that a later `up` did not change keep
-// the old options. Among ddsctl's helpers, only the one that is recreated for new options counts.
+// the old options. Among ddsctl's helpers, only the one with engine.LabelAsked counts.
 func newest(state engine.State) engine.Container {
 	var last engine.Container
 	attached := state.Attached()
@@ -189,6 +189,18 @@ func newest(state engine.State) engine.Container {
 		}
 	}
 	return last
+}
+
+// revised returns the speaker with the labels of the lab's latest revision, if its source has one.
+func revised(state engine.State, speaker engine.Container) engine.Container {
+	for _, c := range state.Containers {
+		revision, found := state.RevisionOf(c)
+		if found && !state.Attached() && revision.Labels[engine.LabelSource] == speaker.Labels[engine.LabelSource] {
+			speaker.Labels = revision.Labels
+		}
+	}
+
+	return speaker
 }
 
 // label returns the value of a label. The speaker has priority over the lab's other containers.

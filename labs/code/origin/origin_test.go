@@ -23,6 +23,28 @@ func made(second int64, source, options string, more ...string) engine.Container
 	return c
 }
 
+func TestTheLatestRevisionOfAnExistingHelperHasTheOptions(t *testing.T) {
+	wire := made(1, "catalogue", "", engine.LabelHelper, engine.HelperWire, engine.LabelAsked, "1")
+	revision := func(number, of, variant string) engine.Volume {
+		labels := made(0, "catalogue", `{"variant":"`+variant+`"}`, engine.LabelRevision, number).Labels
+		labels[engine.LabelRevises] = of
+		return engine.Volume{Labels: labels}
+	}
+	state := engine.State{
+		Containers: []engine.Container{wire, made(2, "catalogue", `{"variant":"node"}`)},
+		Volumes: []engine.Volume{
+			revision("10", wire.ID, "new"), revision("9", wire.ID, "old"), revision("11", "gone", "void"),
+		},
+	}
+	require.Equal(t, "new", origin.Of(state).Asked.Variant)
+
+	state.Containers = append(state.Containers, made(3, "/mine", ""))
+	require.Empty(t, origin.Of(state).Asked.Variant, "it belongs to other files")
+
+	state.Containers, state.Volumes = state.Containers[:2], nil
+	require.Equal(t, "node", origin.Of(state).Asked.Variant, "after the volumes were pruned")
+}
+
 func TestTheNewestContainerSaysWhereALabCameFrom(t *testing.T) {
 	signed := []string{engine.LabelHelper, engine.HelperWire, engine.LabelAsked, "1"}
 	for _, c := range []struct {

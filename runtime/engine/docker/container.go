@@ -81,6 +81,8 @@ func (c *Client) create(ctx context.Context, spec engine.ContainerSpec, more []m
 		host.DNSOptions, host.DNSSearch = podmanResolver(host.DNSOptions)
 	}
 
+	c.shareStreams(ctx, options.Config)
+
 	created, err := c.api.ContainerCreate(ctx, options)
 	if err != nil {
 		return "", c.wrap(err, "create container %s", spec.Name)

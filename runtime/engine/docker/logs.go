@@ -39,6 +39,9 @@ func (c *Client) logs(ctx context.Context, id string, spec engine.LogSpec, stdou
 		return c.wrap(err, "read the log of container %s", short(id))
 	}
 	tty := inspected.Container.Config != nil && inspected.Container.Config.Tty
+	if config := inspected.Container.Config; config != nil && config.Labels[engine.LabelSharedStreams] != "" {
+		options.ShowStdout = false // it has the replies to ddsctl's calls
+	}
 	out, errs := &counted{w: stdout}, &counted{w: stderr}
 	err = c.copyLog(ctx, id, options, tty, out, errs)
 	if err != nil || !spec.Follow || spec.Tail >= 0 || ctx.Err() != nil || !versions.LessThan(c.api.ClientVersion(), wholeLogs) {

@@ -172,3 +172,43 @@ func TestAContainerThatIsRemovedEndsWhatWaitsForIt(t *testing.T) {
 	_, err = c.WaitContainer(ctx, id)
 	require.ErrorIs(t, err, engine.ErrNotFound)
 }
+
+func TestAWiresStreamsServeOneClientAfterAnother(t *testing.T) {
+	c := client(t)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	spec := engine.ContainerSpec{Name: fmt.Sprintf("ddsctl-shared-%d", os.Getpid()), NetworkMode: "none",
+		Labels: map[string]string{engine.LabelHelper: engine.HelperWire}}
+	spec.Service.Image, spec.Service.Command = "debian:trixie-slim", types.ShellCommand{"cat"}
+	id, err := c.CreateContainer(ctx, spec)
+	require.NoError(t, err)
+	t.Cleanup(func() { require.NoError(t, c.RemoveContainer(context.Background(), id)) })
+
+	created, err := c.InspectContainer(ctx, id)
+	require.NoError(t, err)
+	info, err := c.Info(ctx)
+	require.NoError(t, err)
+	require.Equal(t, info.Name == "docker", created.Labels[engine.LabelSharedStreams] != "")
+	if info.Name != "docker" {
+		return
+	}
+
+	for range 2 { // the streams also work after a restart
+		require.NoError(t, c.StartContainer(ctx, id))
+		for _, line := range []string{"first\n", "second\n"} {
+			stream, err := c.OpenStreams(ctx, id)
+			require.NoError(t, err)
+			context.AfterFunc(ctx, func() { _ = stream.Close() })
+			_, err = io.WriteString(stream, line)
+			require.NoError(t, err)
+			echoed, err := bufio.NewReader(stream).ReadString('\n')
+			require.NoError(t, err)
+			require.Equal(t, line, echoed)
+			require.NoError(t, stream.Close())
+		}
+
+		require.NoError(t, c.StopContainer(ctx, id, new(time.Duration(0))))
+		_, err = c.OpenStreams(ctx, id)
+		require.ErrorIs(t, err, engine.ErrConflict, "instead of a stream that never responds")
+	}
+}

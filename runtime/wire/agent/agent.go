@@ -13,6 +13,7 @@
 package agent
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -71,6 +72,7 @@ type Agent struct {
 	tallies   map[string]*tally
 	owners    owners
 	listeners listeners
+	saved     []byte // the content of topologyFile, if this process has written it
 	closed    bool
 }
 
@@ -176,12 +178,13 @@ func (a *Agent) Configure(_ context.Context, t wire.Topology) (struct{}, error) 
 	}
 	a.reader.SetScope(a.scope())
 	raw, err := json.Marshal(memory{Boot: a.clock.Boot(), Topology: t, Ports: bridgePorts(t)})
-	if err == nil {
+	if err == nil && !bytes.Equal(raw, a.saved) { // every command sends the topology, and writing waits for the disk
 		err = atomicfile.Put(filepath.Join(a.options.Folder, topologyFile), 0o600, raw)
 	}
 	if err != nil {
 		return struct{}{}, fmt.Errorf("save the topology: %w", err)
 	}
+	a.saved = raw
 	return struct{}{}, nil
 }
 
@@ -223,6 +226,9 @@ func (a *Agent) configure(t wire.Topology) error {
 		return err
 	}
 	a.moved(directory)
+	if before != nil && before.Revision != t.Revision {
+		a.forgetLinks()
+	}
 	return nil
 }
 

@@ -422,6 +422,27 @@ func TestBytesOfALinkAreThoseOfTheInterfaces(t *testing.T) {
 	require.InEpsilon(t, after.received-before.received, link.Backward.FrameBytes(), 0.01)
 }
 
+func TestAnotherDesignStartsWithoutTheLinksOfThePreviousOne(t *testing.T) {
+	c := newTown(t, "a", "b")
+	read := func() wire.Counters {
+		require.NoError(t, c.Configure(t.Context(), c.topology))
+		counters, err := c.Read(t.Context())
+		require.NoError(t, err)
+		return counters
+	}
+	require.Equal(t, 10, c.arrive(t, "a", "b", 10))
+	before := read()
+	require.Len(t, before.Links, 1)
+
+	c.topology.Revision++
+	require.Empty(t, read().Links)
+	require.Equal(t, 10, c.arrive(t, "b", "a", 10))
+	after := read()
+	require.Len(t, after.Links, 1)
+	require.Equal(t, "b", after.Links[0].From)
+	require.True(t, after.Since.After(before.Since))
+}
+
 type traffic struct{ received, sent uint64 }
 
 // interfaceBytes reads the byte counters of the node's own interface.

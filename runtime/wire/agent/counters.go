@@ -31,6 +31,15 @@ func (a *Agent) count() error {
 	return nil
 }
 
+// forgetLinks resets the totals of all links. The totals by address stay, because they verify the active faults.
+func (a *Agent) forgetLinks() {
+	for _, t := range a.tallies {
+		t.named = nil
+	}
+	clear(a.listeners)
+	a.since = a.clock.Now()
+}
+
 func (a *Agent) tallied(kind func(bool) string) []*tally {
 	var all []*tally
 	for _, set := range sets(kind) {
