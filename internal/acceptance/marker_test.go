@@ -75,9 +75,9 @@ var (
 	}
 	// duringIncident runs while `ddsctl incident` waits.
 	duringIncident = []markerCase{
-		{"incident changes", "--lab NAME", `(?i)change`},
-		{"incident answer", "--lab NAME web slow", `.`},
-		{"incident reveal", "--lab NAME", `.`},
+		{"incident changes", "--lab NAME", `recent changes`},
+		{"incident answer", "--lab NAME web slow", `web slow.*points`},
+		{"incident reveal", "--lab NAME", `Debriefing`},
 	}
 	whileUpAndBroken = []markerCase{
 		{"traffic stop", "NAME", `users`},
