@@ -34,8 +34,10 @@ const (
 	compactAfter   = "1h" // history that is never read
 	// etcd keeps the end of its log in memory for other members, and reads it again at each start. An entry can have a
 	// megabyte of submissions, so with the defaults, that is a whole import.
-	keptEntries     = 10
-	replayedEntries = 500
+	keptEntries = 10
+	// etcd also shortens its log after every 100 entries. If that happens while it replays the log at a start, the first
+	// election can miss entries and crash, so a start must replay fewer.
+	replayedEntries = 50
 )
 
 // Embedded opens the class in a folder, which it creates if necessary. Only one process can use the folder at a time.
