@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -29,7 +30,11 @@ func (s Spec) checkFit() error {
 	columns, lastLine := t.profile(s.wordsInBraces())
 	var named []string
 	for row := range t.rows() { // Validate has reported any error
-		if why := columns.misfit(row.Cells, row.Line == lastLine); why != "" {
+		why := columns.misfit(row.Cells, row.Line == lastLine)
+		if t.repeatsHeadings(row.Cells) {
+			why = "repeats the headings"
+		}
+		if why != "" {
 			named = append(named, fmt.Sprintf("line %d %s", row.Line, why))
 		}
 		if len(named) == maxNamed {
@@ -42,6 +47,14 @@ func (s Spec) checkFit() error {
 	}
 	return fmt.Errorf("has a row that does not fit its columns, like one of units or totals (%s): "+
 		"remove it, or add `send_all_rows: true` to the workload if it is data", strings.Join(named, "; "))
+}
+
+// repeatsHeadings reports whether a row begins a file that was appended, perhaps with its byte order mark.
+func (t table) repeatsHeadings(cells []string) bool {
+	const padding = " \ufeff"
+	return len(cells) > 1 && slices.EqualFunc(cells, t.headings[:len(cells)], func(cell, heading string) bool {
+		return strings.Trim(cell, padding) == strings.Trim(heading, padding)
+	})
 }
 
 // profile describes each column of a table.
@@ -111,7 +124,8 @@ func (p profile) misfit(cells []string, isLast bool) string {
 
 	// A missing value is ordinary data, and so is a small number that happens to be a sum. Each needs a second sign.
 	oddCells := row.texts + row.gaps
-	onlySums := isLast && row.sums == row.numbers && !row.trivialSum
+	hasSecondSign := isLast || row.sums > 1
+	onlySums := hasSecondSign && row.sums == row.numbers && !row.trivialSum
 	switch {
 	case row.sendsText, row.texts > 0 && oddCells > max(row.numbers, 1):
 		return "has text among the numbers of {" + row.text + "}"

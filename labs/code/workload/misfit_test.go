@@ -49,6 +49,8 @@ func TestARowThatIsNotDataIsNamed(t *testing.T) {
 		"thousands separators":     {`a,b / x,"$1,200.50" / y,$99.5 / z,($7) / all,"$1,293"`, "5"},
 		"rounded total":            {"a,b / x,3.33 / y,3.33 / z,3.33 / all,10.00", "5"},
 		"subtotal":                 {"a,b,c / x,u,4 / y,u,5 / both,,9 / z,v,20 / w,v,1", "4"},
+		"subtotals of two columns": {"a,b,c / x,2,30 / y,15,141 / both,17,171 / z,20,90 / w,7,80", "4"},
+		"headings among text":      {"a,b / x,u / y,v / \ufeffa,b / z,w", "4"},
 		"footer":                   {"a,b,c / x,u,1 / y,v,8 / Exported today,,", "4"},
 		"units and total":          {"a,b / ,kg / x,2 / y,5 / z,6 / all,13", "2 6"},
 		"title and empty rows":     {"Stock;; / ;; / a;b;c / ;kg;EUR /  / x;2;1 / y;7;2 / ;;", "4"},
