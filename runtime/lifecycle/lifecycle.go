@@ -14,10 +14,10 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"maps"
 	"net"
 	"os"
 	"runtime"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -233,34 +233,6 @@ func (l *Lifecycle) Apply(ctx context.Context, spec Spec, options UpOptions, pro
 	result, err := l.Up(ctx, spec, options, progress)
 	result.Outcomes = slices.DeleteFunc(slices.Clone(result.Outcomes), func(o plan.Outcome) bool { return o.Change == plan.Unchanged })
 	return result, err
-}
-
-// Scale changes the number of containers of the given services and nothing else.
-func (l *Lifecycle) Scale(ctx context.Context, spec Spec, counts map[string]int, options UpOptions, progress func(Progress)) (Result, error) {
-	project := *spec.Project
-	project.Services = maps.Clone(project.Services)
-	for _, name := range slices.Sorted(maps.Keys(counts)) {
-		service, ok := project.Services[name]
-		if !ok {
-			return Result{}, fmt.Errorf("no service %q in the project: %w", name, engine.ErrNotFound)
-		}
-		if counts[name] < 0 {
-			return Result{}, fmt.Errorf("service %q cannot have %d containers", name, counts[name])
-		}
-		if service.Deploy != nil {
-			deploy := *service.Deploy
-			service.Deploy = &deploy
-		}
-		service.SetScale(counts[name])
-		project.Services[name] = service
-	}
-	spec.Project = &project
-	options.Services, options.NoDeps, options.KeepOrphans = slices.Sorted(maps.Keys(counts)), true, true
-	options.keepConfiguration = true
-	if len(options.Services) == 0 {
-		return Result{Project: project.Name}, nil
-	}
-	return l.Up(ctx, spec, options, progress)
 }
 
 // plan queries the engine for the project's state and for the owners of the names, concurrently, and then makes the

@@ -202,6 +202,25 @@ func TestScaleLeavesTheRestAlone(t *testing.T) {
 	l.leavesNothing(t)
 }
 
+func TestAScaleThatFailsLeavesNoNewReplica(t *testing.T) {
+	const project = "services: {good: {image: server}, crashing: {image: bad, scale: 0}}"
+	l := newLife(t, newSandbox(), t.TempDir())
+	_, err := l.up(t, project)
+	require.NoError(t, err)
+	before, err := l.engine.State(t.Context(), "lab")
+	require.NoError(t, err)
+
+	_, err = l.Scale(t.Context(), spec(t, project), map[string]int{"good": 3, "crashing": 2}, lifecycle.UpOptions{}, nil)
+
+	var exit *ready.ExitError
+	require.ErrorAs(t, err, &exit)
+	require.Contains(t, hint.Of(err), "the new replicas were removed")
+	after, err := l.engine.State(t.Context(), "lab")
+	require.NoError(t, err)
+	require.Len(t, after.Containers, 1)
+	require.Equal(t, before.Containers[0].ID, after.Containers[0].ID)
+}
+
 func TestAServiceThatExitsStopsWhatDependsOnItAndLeavesTheRestRunning(t *testing.T) {
 	l := newLife(t, newSandbox(), t.TempDir())
 	broken := strings.Replace(chain, "seed: {image: done", "seed: {image: bad", 1)
