@@ -15,6 +15,5 @@ func TestTheSidecarOfTheLabKeepsItsFileEqualToTheKey(t *testing.T) {
 	ostest.NeedsUnix(t, "signals")
 	script := fmt.Sprintf("import try_sidecar; try_sidecar.run(%q, %q, %q)", program, etcdtest.Start(t), t.TempDir())
 
-	printed := ostest.Python(t, script, "testdata", "../../python/files")
-	require.Regexp(t, `^(connected to etcd .*\n){2}passed\n$`, printed, "the sidecar and the test each connect once")
+	require.Equal(t, "passed\n", ostest.Python(t, script, "testdata", "../../python/files"))
 }

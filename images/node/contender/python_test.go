@@ -21,8 +21,7 @@ func runWithEtcd(t *testing.T, call string) {
 	ostest.NeedsUnix(t, "signals")
 	script := fmt.Sprintf("import with_etcd; etcd = %q; with_etcd.%s; print('passed')", etcdtest.Start(t), call)
 
-	printed := ostest.Python(t, script, "testdata", leasesLab, pythonLibrary)
-	require.Regexp(t, `^(connected to etcd .*\n)*passed\n$`, printed)
+	require.Equal(t, "passed\n", ostest.Python(t, script, "testdata", leasesLab, pythonLibrary))
 }
 
 func TestTheSimulatedEtcdRespondsLikeTheRealOne(t *testing.T) {

@@ -13,7 +13,6 @@ import contextlib
 import http.client
 import json
 import socket
-import sys
 from collections.abc import Generator, Iterable, Iterator
 from dataclasses import KW_ONLY, dataclass
 from typing import Any
@@ -76,7 +75,6 @@ class Etcd:
         """The timeout is in seconds. The namespace is a prefix that all keys have in etcd, but not in this client."""
         self.address, self.timeout, self.namespace = address.removeprefix("http://"), timeout, namespace
         self._peer = Peer(self.address, timeout)
-        self._has_connected = False
 
     def __repr__(self) -> str:
         return f"Etcd({self.address!r})"
@@ -131,9 +129,6 @@ class Etcd:
     def call(self, operation: str, request: Fields) -> Fields:
         """Sends any request, such as call("lease/leases", {}). Keys and values are in Base64."""
         reply = self._peer.send("POST", f"/v3/{operation}", request)
-        if not self._has_connected:  # a node without a port declares this line as its readiness condition
-            self._has_connected = True
-            print(f"connected to etcd at {self.address}", file=sys.stderr)
         return _parse(reply.status, reply.body)
 
     def stream(self, operation: str, request: Fields) -> Generator[Fields, None, None]:

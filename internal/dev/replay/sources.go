@@ -122,7 +122,6 @@ func (s Subject) essenceOfLab(lab map[string]any) ([]byte, error) {
 		lab["lesson"] = slices.DeleteFunc(slices.Clone(steps), showsCurve)
 	}
 	format.RemoveWording(lab, reflect.TypeFor[format.Lab]())
-	removeLogProbes(lab)
 	lab = withCommandsOfViews(lab)
 	if variants, ok := lab["variants"].(map[string]any); ok {
 		variants = maps.Clone(variants)
@@ -144,23 +143,6 @@ func (s Subject) essenceOfLab(lab map[string]any) ([]byte, error) {
 		delete(lab, "lesson")
 	}
 	return json.Marshal(lab)
-}
-
-// removeLogProbes removes the readiness conditions of the services that only wait for lines in their logs. A recording
-// begins after the start, and no Snapshot has such a condition.
-func removeLogProbes(lab map[string]any) {
-	isWatched := func(probe any) bool {
-		keys, _ := probe.(map[string]any)
-		return keys["log"] == nil
-	}
-
-	services, _ := lab["services"].(map[string]any)
-	for _, service := range services {
-		keys, _ := service.(map[string]any)
-		if probes, _ := keys["ready"].([]any); len(probes) > 0 && !slices.ContainsFunc(probes, isWatched) {
-			delete(keys, "ready")
-		}
-	}
 }
 
 // showsCurve reports whether a step of a lesson has a curve. It runs nothing, so no recording has it.

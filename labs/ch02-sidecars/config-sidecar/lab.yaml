@@ -22,8 +22,8 @@ services:
     kind: config-manager
     role: sidecar
     machine: app
-    # It has no port. It logs this line once sidecar.py has loaded and sent its first request.
-    ready: [{log: "^connected to etcd"}]
+    # It has no port. It logs this line when sidecar.py has loaded and calls serve.
+    ready: [{log: "^following the key "}]
 
 links:
   - {from: host, to: app, port: 8080, label: your browser}

@@ -104,4 +104,5 @@ def serve(follow: Callable[[], None]) -> None:
         except ConnectionError as error:
             print(error)
             time.sleep(RETRY_PAUSE)
+    print(f"following the key {KEY}", flush=True)  # lab.yaml waits for this line
     follow()
