@@ -77,7 +77,9 @@ check: ## before a commit: format, lint and test what has changed, and replay th
 
 # `make test`, `make slow-test` and `make labs-test` together run every test once.
 # `make vet` has all the checks of the vet pass, which would read every dependency a second time.
-GO_TEST = env $(TEST_MEMORY) .ci/tests/run -vet=off -p $(TEST_PACKAGES) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS)
+RUN_TESTS = env $(TEST_MEMORY) .ci/tests/run
+GO_TEST_FLAGS = -json -vet=off -p $(TEST_PACKAGES) -timeout $(TEST_TIMEOUT) $(TEST_FLAGS)
+GO_TEST = $(RUN_TESTS) go test $(GO_TEST_FLAGS)
 SLOW_TESTS = "^($$(grep '^Test' .ci/tests/slow.txt | paste -sd '|' -))$$"
 
 # The tests that run ddsctl copy this binary instead of linking their own.
@@ -85,7 +87,7 @@ test slow-test stall-test labs-test moves-test: export DDSCTL_TEST_BINARY ?= $(a
 
 .PHONY: test
 test: setup-optional-engine build ## run the unit tests, the replays and one live lab; without an engine, skip those that need one
-	@.ci/tests/engine-optional $(GO_TEST) -skip $(SLOW_TESTS)'|^TestLabs$$' ./...
+	@.ci/tests/engine-optional $(RUN_TESTS) .ci/tests/everyday $(GO_TEST_FLAGS)
 
 # A suite is a target NAME-test whose line ends with "##[TIME] what it does". TIME is that of a whole run on two cores.
 SUITES = $(shell sed -n 's/^\([a-z0-9]*\)-test:.*\[.*/\1/p' Makefile)

@@ -33,6 +33,9 @@ func readOverview(text string) overview {
 	lines := strings.Split(text, "\n")
 	o := overview{text: text, topLine: lines[0]}
 	for y, line := range lines {
+		if !strings.Contains(line, "─ ") { // most lines; searching them takes as long as drawing them
+			continue
+		}
 		for _, at := range panelStart.FindAllStringIndex(line, -1) {
 			o.panels = append(o.panels, [2]int{y, cell.Width(line[:at[0]])})
 		}

@@ -24,6 +24,7 @@ var newerBash = map[string]*regexp.Regexp{
 func TestTheDailyScriptsAvoidWhatTheBashOfMacOSLacks(t *testing.T) {
 	t.Chdir(root)
 	scripts := []string{"Makefile", ".ci/setup", ".ci/lab", ".ci/tests/engine-optional", ".ci/tests/run",
+		".ci/tests/everyday", ".ci/lib/tests",
 		".ci/tool", ".ci/lib/progress", ".ci/lib/idle"}
 	linters, err := filepath.Glob(".ci/lint/*")
 	require.NoError(t, err)

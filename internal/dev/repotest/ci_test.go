@@ -1,7 +1,9 @@
 package repotest
 
 import (
+	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"runtime"
 	"slices"
@@ -11,6 +13,8 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/ddsctl/ddsctl/lib/ostest"
 )
 
 func TestTheWeeklyRunHasEverySuite(t *testing.T) {
@@ -76,6 +80,36 @@ func TestTheStepsOfAnOptionalJobTimeOutBeforeTheJob(t *testing.T) {
 	}
 }
 
+func TestMakeTestRunsTheTestsOfRealTimeAloneAndLast(t *testing.T) {
+	ostest.NeedsUnix(t, "bash")
+	bin := t.TempDir()
+	const fakeGo = "#!/bin/sh\necho \"$@\"\ncase $* in *-skip*) exit 7 ;; esac\n"
+	require.NoError(t, os.WriteFile(filepath.Join(bin, "go"), []byte(fakeGo), 0o700))
+	t.Setenv("PATH", bin+string(filepath.ListSeparator)+os.Getenv("PATH"))
+
+	out, err := exec.CommandContext(t.Context(), root+"/.ci/tests/everyday", "-p", "4").Output()
+
+	require.ErrorContains(t, err, "exit status 7", "the second part does not hide a failure of the first")
+	first, second, _ := strings.Cut(string(out), "\n")
+	assert.Contains(t, second, " -p 4 -p 1 ./")
+	alone := regexp.MustCompile(`(?m)^Test\w+`).FindAllString(read(t, root+"/.ci/tests/alone.txt"), -1)
+	require.NotEmpty(t, alone)
+
+	var sources strings.Builder
+	for _, folder := range strings.Fields(second[strings.Index(second, " ./"):]) {
+		files, err := filepath.Glob(filepath.Join(root, folder, "*_test.go"))
+		require.NoError(t, err)
+		for _, file := range files {
+			sources.WriteString(read(t, file))
+		}
+	}
+	for _, test := range alone {
+		assert.Regexp(t, `-skip .*\|`+test+`\|`, first)
+		assert.Regexp(t, `-run .*[(|]`+test+`[|)]`, second)
+		assert.True(t, strings.Contains(sources.String(), "func "+test+"("), "%s does not exist", test)
+	}
+}
+
 func TestSlowTestsAreSelectedByGroup(t *testing.T) {
 	if _, err := exec.LookPath("bash"); err != nil || runtime.GOOS == "windows" {
 		t.Skip("needs bash")
@@ -96,5 +130,5 @@ func TestSlowTestsAreSelectedByGroup(t *testing.T) {
 
 	out, err = selected("wire,wires")
 	require.Error(t, err)
-	assert.Contains(t, out, "has no group wires; the groups are docker,root,heavy,wire,")
+	assert.Contains(t, out, "has no group wires; the groups are docker,root,heavy,sweeps,wire,")
 }

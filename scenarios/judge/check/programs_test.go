@@ -3,6 +3,7 @@ package check_test
 import (
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"maps"
 	"os"
 	"path"
@@ -10,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/alicebob/miniredis/v2"
 	"github.com/stretchr/testify/require"
@@ -56,6 +58,7 @@ func programsOf(ex format.Exercise) []string {
 var (
 	openedLabs    = map[string]*labs.Lab{}
 	readSolutions = map[string]map[string]labs.ModelSolution{}
+	copiedLabs    = map[string]fstest.MapFS{}
 )
 
 func openLab(t *testing.T, slug string) *labs.Lab {
@@ -74,6 +77,27 @@ func solutionsOf(t *testing.T, slug string) map[string]labs.ModelSolution {
 		readSolutions[slug] = solutions
 	}
 	return readSolutions[slug]
+}
+
+// learnersCopy returns the files of a learner's copy of a lab.
+func learnersCopy(t *testing.T, slug string) fs.FS {
+	if copiedLabs[slug] == nil {
+		dir := t.TempDir()
+		_, err := labs.InitForLearner(t.Context(), slug, dir)
+		require.NoError(t, err)
+
+		files := fstest.MapFS{}
+		require.NoError(t, fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
+			if err != nil || entry.IsDir() {
+				return err
+			}
+			data, err := os.ReadFile(filepath.Join(dir, name))
+			files[name] = &fstest.MapFile{Data: data, Mode: 0o700}
+			return err
+		}))
+		copiedLabs[slug] = files
+	}
+	return copiedLabs[slug]
 }
 
 func (task programTask) String() string { return task.lab + "/" + task.exercise }
@@ -142,8 +166,11 @@ const runCheck = `
 import os, subprocess, sys
 folder, max_running, arguments, variables = %q, %g, [%s], %s
 child = f"""
-import runpy, sys, function_trial, harness, tier_settings
-function_trial.FOLDER, tier_settings.FILE, sys.argv = {folder!r}, {folder!r} + "/tier.yaml", {arguments!r}
+import runpy, sys, harness, tier_settings
+tier_settings.FILE, sys.argv = {folder!r} + "/tier.yaml", {arguments!r}
+if not sys.argv[0].startswith({folder!r}):  # a check of a function; the others do not need this slow import
+    import function_trial
+    function_trial.FOLDER = {folder!r}
 harness.MAX_RUNNING = {max_running} or harness.MAX_RUNNING
 sys.path.insert(0, {folder!r})
 runpy.run_path(sys.argv[0], run_name="__main__")
@@ -160,8 +187,7 @@ func (task programTask) rejectionOf(t *testing.T, files map[string]string, maxRu
 	ostest.NeedsUnix(t, "the paths and files of a container")
 	lab, ex := task.open(t)
 	dir := t.TempDir()
-	_, err := labs.InitForLearner(t.Context(), task.lab, dir)
-	require.NoError(t, err)
+	require.NoError(t, os.CopyFS(dir, learnersCopy(t, task.lab)))
 	for name, text := range files {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}

@@ -25,13 +25,13 @@ import (
 	"github.com/ddsctl/ddsctl/internal/workspace"
 	"github.com/ddsctl/ddsctl/labs/code/format"
 	"github.com/ddsctl/ddsctl/labs/code/labs"
+	"github.com/ddsctl/ddsctl/labs/code/workload"
 	"github.com/ddsctl/ddsctl/lib/stoppable"
 	"github.com/ddsctl/ddsctl/runtime/engine"
 	"github.com/ddsctl/ddsctl/runtime/fault"
 	"github.com/ddsctl/ddsctl/runtime/telemetry"
 	"github.com/ddsctl/ddsctl/scenarios/exercise/progress"
 	"github.com/ddsctl/ddsctl/scenarios/judge/check"
-	"github.com/ddsctl/ddsctl/scenarios/traffic/client"
 )
 
 // Lab is a labenv.Runner with one running lab, and also the handle on that lab. Use it in a synctest bubble.
@@ -174,8 +174,10 @@ func (f *Lab) Close() error { return nil }
 // RestoreTraffic does nothing.
 func (f *Lab) RestoreTraffic(context.Context) error { return nil }
 
-// Traffic returns an error, because the lab has no traffic client.
-func (f *Lab) Traffic(context.Context) (*client.Client, error) { return nil, errors.ErrUnsupported }
+// RunningWorkloads returns an error, because the lab has no traffic client.
+func (f *Lab) RunningWorkloads(context.Context) ([]workload.Spec, error) {
+	return nil, errors.ErrUnsupported
+}
 
 // Reserve always succeeds.
 func (*Lab) Reserve(context.Context) (func(), error) { return func() {}, nil }
