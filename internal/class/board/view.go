@@ -49,7 +49,7 @@ type Row struct {
 }
 
 // Groups returns the student's groups.
-func (r Row) Groups() []string { return class.EachGroup(r.Group) }
+func (row Row) Groups() []string { return class.EachGroup(row.Group) }
 
 // Duplicate is a record that was merged into a student.
 type Duplicate struct {

@@ -27,9 +27,17 @@ func (s Spec) checkFit() error {
 		return err
 	}
 
-	columns, lastLine := t.profile(s.wordsInBraces())
+	columns, lastLine, err := t.profile(s.wordsInBraces())
+	if err != nil {
+		return err
+	}
+
 	var named []string
-	for row := range t.rows() { // Validate has reported any error
+	for row, err := range t.rows() {
+		if err != nil {
+			return err
+		}
+
 		why := columns.misfit(row.Cells, row.Line == lastLine)
 		if t.repeatsHeadings(row.Cells) {
 			why = "repeats the headings"
@@ -73,18 +81,21 @@ type columnProfile struct {
 var decimalMarks = [...]rune{'.', ','}
 
 // profile also returns the line of the last row.
-func (t table) profile(used words) (columns profile, lastLine int) {
+func (t table) profile(used words) (columns profile, lastLine int, _ error) {
 	for i, name := range t.columns {
 		columns = append(columns, columnProfile{name: name, used: used.name(name) || used.name(t.headings[i])})
 	}
 
-	for row := range t.rows() {
+	for row, err := range t.rows() {
+		if err != nil {
+			return nil, 0, err
+		}
 		lastLine = row.Line
 		for i, cell := range row.Cells {
 			columns[i].add(cell)
 		}
 	}
-	return columns, lastLine
+	return columns, lastLine, nil
 }
 
 func (c *columnProfile) add(cell string) {
