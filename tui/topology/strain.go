@@ -20,10 +20,6 @@ type Strain struct {
 	Cause bool
 }
 
-// ResponseTime returns the mean time in seconds that a node needs for a request, if its component has a histogram of
-// them.
-func ResponseTime(n telemetry.Node) (float64, bool) { return symptom.ResponseTime(n) }
-
 // Strains returns the nodes that are running but strained, by name. The caller must not change the result.
 func (m *Memory) Strains() map[string]Strain { return m.strains }
 

@@ -80,9 +80,6 @@ func lintEmbedded(ctx context.Context, folder string, options LintOptions) ([]Fi
 	return place.lint(ctx, options)
 }
 
-// GuideHeadings are words that must appear in the headings of every guide.
-func GuideHeadings() []string { return lint.GuideHeadings() }
-
 // lint checks a lab, and the lab for `ddsctl implement` that it contains.
 func (p location) lint(ctx context.Context, options LintOptions) ([]Finding, error) {
 	found := lint.Check(ctx, p.forLinter(options), lint.Compilers{Expectation: options.Expectation,

@@ -82,17 +82,6 @@ func Counted(rows int, noun, order string) string {
 	return plural.Count(rows, noun) + " by " + strings.ToLower(order)
 }
 
-// ErrorInk returns the colour for a fraction of failed requests.
-func ErrorInk(share float64) cell.Ink {
-	switch {
-	case share > 0.01:
-		return cell.Bad
-	case share > 0:
-		return cell.Warn
-	}
-	return cell.Good
-}
-
 // OutcomeInk returns the colour for a state of a lab's outcome. Only trouble has a strong one.
 func OutcomeInk(s outcome.State) cell.Ink {
 	switch s {
