@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -40,6 +41,7 @@ type meter struct {
 
 func (m *meter) Write(b []byte) (int, error) {
 	if m.bytes >= m.next {
+		synctest.Wait() // what the readers allocate during a collection would count as live
 		m.heap = max(m.heap, ostest.LiveHeap())
 		m.next += m.interval
 	}
@@ -66,7 +68,10 @@ func TestAGigabyteOfLogsIsNotKeptInMemory(t *testing.T) {
 			stamped := append([]byte(start.Format(time.RFC3339Nano)+" "), message...)
 			e := &talkative{newWorld("a", "b"), stamped, total / 2 / len(text)}
 			m, before := meter{interval: total / 16}, ostest.LiveHeap()
-			require.NoError(t, logs.Copy(t.Context(), e, "lab", logs.Options{Tail: -1}, func(engine.Container) io.Writer { return &m }))
+			synctest.Test(t, func(t *testing.T) {
+				toMeter := func(engine.Container) io.Writer { return &m }
+				require.NoError(t, logs.Copy(t.Context(), e, "lab", logs.Options{Tail: -1}, toMeter))
+			})
 			require.GreaterOrEqual(t, m.bytes, total/100*99)
 			t.Logf("%d MB in %d lines, %.1f MB of memory", m.bytes>>20, m.lines, float64(m.heap-before)/1e6)
 			require.Less(t, m.heap-before, int64(c.limit))
