@@ -58,10 +58,11 @@ func (l *Lab) leaseTraffic(ctx context.Context, connection *control.Client) (err
 	}
 	_ = r.settleTraffic(ctx, true) // that of a lost connection
 
-	if r.endLease, err = client.Dial(connection).Lease(ctx); err == nil {
-		r.leased = connection
+	if r.endLease, err = client.Dial(connection).Lease(ctx); err != nil {
+		return fmt.Errorf("reserve the lab's traffic: %w", err)
 	}
-	return err
+	r.leased = connection
+	return nil
 }
 
 // ReturnTraffic undoes the changes to the traffic since the lab was reserved, even if ctx has ended.
