@@ -94,7 +94,8 @@ func globalFlags(root *cobra.Command, ws *workspace.Workspace) {
 	flags.Lookup("runtime").DefValue, flags.Lookup("host").DefValue = "", "" // the texts describe the defaults
 	flags.BoolVar(&ws.NoColor, "no-color", ws.NoColor, "disable colours (NO_COLOR does the same)")
 	flags.BoolVar(&ws.ShowLogs, "show-logs", ws.ShowLogs,
-		"quote what your own project's services print in reports and errors ("+labs.ShowLogsVariable+"=1 does the same)")
+		"quote what your own project's services print in reports and errors ("+
+			labs.ShowLogsVariable+"=1 does the same)")
 	flags.Bool(debugFlag, false, "write a log for a bug report, with the engine's calls and without secrets")
 	_ = root.RegisterFlagCompletionFunc("runtime",
 		cobra.FixedCompletions([]string{workspace.RuntimeDocker, workspace.RuntimeKubernetes}, cobra.ShellCompDirectiveNoFileComp))

@@ -38,7 +38,8 @@ func TestAScaleThatFailsLeavesNoNewReplica(t *testing.T) {
 	before, err := l.engine.State(t.Context(), "lab")
 	require.NoError(t, err)
 
-	_, err = l.Scale(t.Context(), spec(t, project), map[string]int{"good": 3, "crashing": 2}, lifecycle.UpOptions{}, nil)
+	counts := map[string]int{"good": 3, "crashing": 2}
+	_, err = l.Scale(t.Context(), spec(t, project), counts, lifecycle.UpOptions{}, nil)
 
 	var exit *ready.ExitError
 	require.ErrorAs(t, err, &exit)

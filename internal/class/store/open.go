@@ -35,8 +35,8 @@ const (
 	// etcd keeps the end of its log in memory for other members, and reads it again at each start. An entry can have a
 	// megabyte of submissions, so with the defaults, that is a whole import.
 	keptEntries = 10
-	// etcd also shortens its log after every 100 entries. If that happens while it replays the log at a start, the first
-	// election can miss entries and crash, so a start must replay fewer.
+	// etcd also shortens its log after every 100 entries. If that happens while it replays the log at a start, the
+	// first election can miss entries and crash, so a start must replay fewer.
 	replayedEntries = 50
 )
 

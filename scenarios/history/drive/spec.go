@@ -22,7 +22,7 @@ type Spec struct {
 	// Name distinguishes the histories of one run. Default: the model.
 	Name string `json:"name,omitempty" yaml:"name,omitempty"`
 	// Model is the kind of object that the system claims to provide: register, lock, queue, counter or set.
-	Model history.Model `json:"model" yaml:"model" jsonschema:"required,enum=register,enum=lock,enum=queue,enum=counter,enum=set"`
+	Model history.Model `json:"model" yaml:"model" jsonschema:"required,enum=register,enum=lock,enum=queue,enum=counter,enum=set"` //nolint:lll // a tag has one line
 	// Targets are the URLs over which the clients are distributed. Schemes: redis, etcd, and http for registers and
 	// counters.
 	Targets workload.Targets `json:"target" yaml:"target" jsonschema:"required"`
@@ -103,7 +103,8 @@ func (s Spec) Validate() error {
 				return fmt.Errorf("history: HTTP supports registers and counters, not a %s", s.Model)
 			}
 		case target.Protocol != workload.Redis && target.Protocol != workload.Etcd:
-			return hint.Wrap(fmt.Errorf("history: cannot record a history over %s", target.Protocol), "use redis://HOST:PORT, etcd://HOST:PORT or http://HOST:PORT/PATH/")
+			return hint.Wrap(fmt.Errorf("history: cannot record a history over %s", target.Protocol),
+				"use redis://HOST:PORT, etcd://HOST:PORT or http://HOST:PORT/PATH/")
 		}
 	}
 	if s.Clients < 0 || s.Keys < 0 || s.Rate < 0 {
