@@ -111,6 +111,8 @@ func TestALessonOnOneScreen(t *testing.T) {
 	s.press("7 Percent\r")
 	s.sees(`you: 7 % ─`, `now 0 %`, `pause store`)
 	s.press(ctrlC)
+	s.sees(`stopped, which costs no points`)
+	s.press(ctrlC)
 	require.Zero(t, s.end())
 	s.sees("your progress is saved", "lab\\s+down")
 	status, _ := u.run("lab", "status", u.name)
