@@ -61,7 +61,7 @@ setup-optional-engine:
 
 .PHONY: build
 build: ## build the static binary bin/ddsctl, and outside Linux its copy for containers
-	@. .ci/lib/progress; with_progress 'compiling ddsctl' 'the first time, this takes about 5 minutes on two cores' \
+	@. .ci/lib/progress; with_progress 'compiling ddsctl' 'the first time, this takes about 4 minutes on two cores' \
 		counting_downloads env $(COMPILER_MEMORY) go build -ldflags='-s -w' -buildvcs=$(VCS) -o $(BIN) ./cmd/ddsctl
 	@[ "$$(uname -s)" = Linux ] || { . .ci/lib/progress; arch=$$(go env GOARCH); \
 		with_progress 'compiling ddsctl for containers' 'the first time, this takes as long again' counting_downloads env GOOS=linux CGO_ENABLED=0 \
