@@ -96,7 +96,7 @@ func TestMakeTestRunsTheTestsOfRealTimeAloneAndLast(t *testing.T) {
 	require.NotEmpty(t, alone)
 
 	var sources strings.Builder
-	for _, folder := range strings.Fields(second[strings.Index(second, " ./"):]) {
+	for folder := range strings.FieldsSeq(second[strings.Index(second, " ./"):]) {
 		files, err := filepath.Glob(filepath.Join(root, folder, "*_test.go"))
 		require.NoError(t, err)
 		for _, file := range files {
